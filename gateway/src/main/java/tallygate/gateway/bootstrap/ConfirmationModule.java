@@ -18,6 +18,7 @@ import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.ingest.CallbackIntake;
 import tallygate.gateway.provider.ProviderClient;
 import tallygate.gateway.reconcile.recovery.GapStore;
+import tallygate.gateway.reconcile.recovery.SkippedMoney;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.worker.policy.RetryPolicy;
@@ -59,6 +60,8 @@ final class ConfirmationModule {
                 new ProviderClient(runtime.queryTools(), runtime.alerts()),
                 gaps,
                 new OlderRefunds(gaps::known, discrepancies::open),
+                (endpoint, events) -> new SkippedMoney(gaps.skipped(), discrepancies, endpoint.account())
+                        .add(endpoint.routing(), events),
                 runtime.meters());
     }
 

@@ -445,6 +445,12 @@ public final class SteppedGateway implements StoredRows, AutoCloseable {
         return Long.parseLong(column(query).getFirst());
     }
 
+    /** As if each account's webhooks had long been sent here, so that even its first payment can be recovered. */
+    public SteppedGateway assumeSwitched() throws SQLException {
+        runUntilIdle().execute("UPDATE event_gap_mark SET awaits_switch = FALSE, switched_at = NULL, configured_at = started_at");
+        return this;
+    }
+
     public void execute(String statement) throws SQLException {
         try (Statement one = sql.createStatement()) {
             one.execute(statement);

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import tallygate.callback.Answer;
@@ -55,6 +56,7 @@ public final class ConfirmationHandler implements Handler {
     private final ProviderClient client;
     private final AccountOpenings openings;
     private final OlderRefunds olderRefunds;
+    private final BiConsumer<Endpoint, List<PaymentEvent>> onOpeningFacts;
     private final ConfirmMetrics metrics;
 
     private final Cache<InquiryKey, Instant> answered = Caffeine.newBuilder()
@@ -62,18 +64,21 @@ public final class ConfirmationHandler implements Handler {
             .maximumSize(REMEMBERED_MAX)
             .build();
 
+    /** @param onOpeningFacts gets the events that are not delivered because they are older than the opening */
     public ConfirmationHandler(
             Function<String, Optional<Endpoint>> endpoints,
             ConfirmedEventWriter eventWriter,
             ProviderClient client,
             AccountOpenings openings,
             OlderRefunds olderRefunds,
+            BiConsumer<Endpoint, List<PaymentEvent>> onOpeningFacts,
             MeterRegistry meters) {
         this.endpoints = endpoints;
         this.eventWriter = eventWriter;
         this.client = client;
         this.openings = openings;
         this.olderRefunds = olderRefunds;
+        this.onOpeningFacts = onOpeningFacts;
         this.metrics = new ConfirmMetrics(meters);
     }
 
@@ -213,10 +218,18 @@ public final class ConfirmationHandler implements Handler {
                         ? storeEvents(delivery, endpoint, events)
                         : storeFetched(delivery, endpoint, events.getFirst().content());
             case Found.Known(var _, var events) -> {
-                Instant opening = openings.openedAt(endpoint.account(), endpoint.routing());
+                boolean isTest = events.stream().anyMatch(event -> event.facts().mode() == PaymentFacts.Mode.TEST);
+                Instant opening = openings.opening(endpoint.account(), endpoint.routing())
+                        .forWebhook(delivery.receivedAt(), isTest);
                 Predicate<PaymentEvent> isNotified = NotifiedEvents.of(hint.claimed(), delivery.receivedAt(), events);
                 List<PaymentEvent> marked = OpeningFacts.mark(events, opening, isNotified);
                 olderRefunds.report(endpoint, hint.claimed(), marked);
+                List<PaymentEvent> older = marked.stream()
+                        .filter(event -> OpeningFacts.isOpeningFact(event.eventId()))
+                        .toList();
+                if (!older.isEmpty()) {
+                    onOpeningFacts.accept(endpoint, older);
+                }
                 yield storeEvents(delivery, endpoint, marked);
             }
             case Found.NoSuch(Sentence detail) -> unknownId(delivery, endpoint, hint, detail);

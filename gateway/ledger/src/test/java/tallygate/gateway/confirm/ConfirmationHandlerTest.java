@@ -54,6 +54,7 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.intake.DuplicateStore;
 import tallygate.gateway.task.intake.HandOver;
 import tallygate.gateway.task.routing.EventRouting;
+import tallygate.gateway.task.routing.Opening;
 import tallygate.signature.RawRequest;
 
 /** Confirms unsigned notifications against a scripted provider and an in-memory store. */
@@ -142,8 +143,9 @@ class ConfirmationHandlerTest {
                                 clock,
                                 new SplittableRandom(1)),
                         recordingAlerts),
-                (_, _) -> opening,
+                (_, _) -> Opening.stated(opening),
                 new OlderRefunds((_, _) -> Set.of(), _ -> {}),
+                (_, _) -> {},
                 meters);
     }
 

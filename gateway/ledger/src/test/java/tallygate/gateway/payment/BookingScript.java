@@ -109,7 +109,8 @@ public final class BookingScript {
     private EventRouting routing() {
         Map<String, Subscription> others = new TreeMap<>(subscriptions);
         Subscription main = others.remove("main");
-        return new EventRouting(main, List.copyOf(others.values()), true, List.of(), Optional.empty(), false, false);
+        return new EventRouting(
+                main, List.copyOf(others.values()), true, List.of(), Optional.empty(), false, false, false);
     }
 
     /** What is booked in the shop or accepted, the receivers have as it was typed. */

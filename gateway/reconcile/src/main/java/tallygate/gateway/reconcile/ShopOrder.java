@@ -57,6 +57,11 @@ public record ShopOrder(
         };
     }
 
+    /** An imported list opens no order. */
+    public boolean isReportedOpen() {
+        return state == State.OPEN && listedUntil.isEmpty();
+    }
+
     /** A list says nothing about payments after its last day. */
     public boolean covers(Instant paidAt) {
         return listedUntil.map(paidAt::isBefore).orElse(true);

@@ -38,6 +38,10 @@ import tallygate.gateway.task.routing.Sandboxes;
 
 /** Builds endpoints and ingest limits from the configuration. */
 public final class EndpointFactory {
+    /** Of the providers whose payments can be recovered, those known to send all webhooks to the account's present URL. */
+    private static final Set<String> URL_PER_ACCOUNT = Set.of(
+            "adyen", "app-store", "gmo-pg", "gocardless", "mollie", "paypal", "razorpay", "square", "stripe", "toss");
+
     private EndpointFactory() {}
 
     /** Only endpoints that could be bound; the caller has refused the others before. */
@@ -130,6 +134,7 @@ public final class EndpointFactory {
                         .flatMap(other -> other.opened().stream())
                         .map(time -> Instant.from(time instanceof LocalDate day ? day.atStartOfDay(zone) : time))
                         .min(Comparator.naturalOrder()),
+                ofAccount.stream().map(EndpointConfig::provider).noneMatch(URL_PER_ACCOUNT::contains),
                 isSandbox(endpoint),
                 config.routes().values().stream()
                         .anyMatch(

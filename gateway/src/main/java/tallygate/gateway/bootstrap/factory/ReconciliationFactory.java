@@ -139,7 +139,12 @@ public final class ReconciliationFactory {
 
     private OrderLookup orderLookup() {
         return new OrderLookup(
-                inquiryStores(), stores.reconcile().orderQuestions(), recovery(), providerClients(), this::schedule);
+                inquiryStores(),
+                stores.reconcile().orderQuestions(),
+                stores.reconcile().gaps().skipped(),
+                recovery(),
+                providerClients(),
+                this::schedule);
     }
 
     private InquiryProcessor.Stores inquiryStores() {

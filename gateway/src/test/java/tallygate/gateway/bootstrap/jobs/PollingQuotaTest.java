@@ -48,6 +48,7 @@ import tallygate.gateway.reconcile.recovery.Subscription;
 import tallygate.gateway.reconcile.recovery.WebhookSettingsCheck;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.task.intake.WebhookHistory.Arrivals;
+import tallygate.gateway.task.routing.Opening;
 
 /**
  * Counts what three nodes ask a provider in 30 days. The job and the API clients are the real ones;
@@ -68,6 +69,7 @@ class PollingQuotaTest {
     private Instant now = START;
     private Instant opening = START;
     private Instant checkedAt = START;
+    private boolean isSwitched;
     private Instant confirmedUntil = Instant.EPOCH;
     private Instant skippedListedUntil = Instant.EPOCH;
     private Duration paymentEvery = Duration.ZERO;
@@ -203,19 +205,20 @@ class PollingQuotaTest {
     private Object checkpoint(String method, Object[] arguments) {
         return switch (method) {
             case "register", "release" -> true;
-            case "lease" -> Optional.of(new GapStore.Mark(confirmedUntil, opening, awaitsSwitch()));
+            case "lease" -> Optional.of(new GapStore.Mark(confirmedUntil, opening));
             case "checkedWithin" -> Optional.of(checkedAt).filter(now.minus((Duration) arguments[1])::isBefore);
-            case "firstWebhook" -> Optional.empty();
             case "receivedTypes", "known" -> Set.of();
             case "openedAt" -> opening;
             case "skipped" -> fake(SkippedStore.class, this::skipped);
-            case "moveOpening" -> {
-                checkedAt = now;
-                opening = (Instant) arguments[1];
-                yield true;
+            case "opening" -> {
+                opening = awaitsSwitch() ? now : opening;
+                yield new Opening(
+                        awaitsSwitch() ? Opening.Basis.AWAITS_SWITCH : Opening.Basis.SWITCHED, opening, START, opening);
             }
+            case "hasLiveWebhook" -> false;
+            case "recordSwitch" -> isSwitched = true;
             case "confirm" -> {
-                checks++;
+                checks += arguments[1].equals(Instant.EPOCH) ? 0 : 1;
                 checkedAt = now;
                 confirmedUntil = (Instant) arguments[1];
                 yield true;
@@ -229,7 +232,7 @@ class PollingQuotaTest {
             case "keepStart" -> true;
             case "interval" ->
                 Optional.of(new SkippedStore.Interval(
-                                START, opening, true, awaitsSwitch(), skippedListedUntil, opening))
+                                START, opening, opening, true, awaitsSwitch(), skippedListedUntil, opening))
                         .filter(_ -> START.isBefore(opening));
             case "addListed" -> {
                 skippedListedUntil = (Instant) arguments[2];
@@ -241,7 +244,7 @@ class PollingQuotaTest {
     }
 
     private boolean awaitsSwitch() {
-        return confirmedUntil.equals(Instant.EPOCH);
+        return !isSwitched;
     }
 
     private static <T> T fake(Class<T> type, BiFunction<String, Object[], Object> answer) {

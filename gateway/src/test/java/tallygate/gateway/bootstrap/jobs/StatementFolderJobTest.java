@@ -106,8 +106,9 @@ class StatementFolderJobTest {
         var database = TestDatabases.embedded();
         try (Connection sql = database.connect();
                 var statement = sql.createStatement()) {
-            statement.execute("REPLACE INTO event_gap_mark (source, confirmed_until, configured_at) VALUES ('shop',"
-                    + " '1970-01-01', '2026-01-01')");
+            statement.execute(
+                    "REPLACE INTO event_gap_mark (source, confirmed_until, configured_at, awaits_switch) VALUES"
+                            + " ('shop', '1970-01-01', '2026-01-01', FALSE)");
         }
         try (MySqlStores stores = database.open(MySqlStores::new)) {
             round(stores);

@@ -176,6 +176,7 @@ class BookingTest extends BookingRig<AdminStoreRig> {
                 List.of(),
                 Optional.empty(),
                 false,
+                false,
                 false);
         List<NewTask> held = Stream.of(
                         event("1", "paid:pay_1", 100).order("A"),

@@ -8,14 +8,16 @@ import tallygate.callback.Cause;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.Sentence;
+import tallygate.callback.provider.Judgement;
 import tallygate.gateway.mysql.encryption.BatchRequests;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.DedupKey;
 import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.NewTask;
-import tallygate.gateway.task.routing.AccountOpenings;
+import tallygate.gateway.task.RecoveredRequests;
 
 /** Adjusts the few tasks whose insert depends on what is already stored. An ordinary event costs no statement here. */
 final class InsertPreparation {
@@ -32,7 +34,7 @@ final class InsertPreparation {
 
     private final Transactor database;
     private final LiveAccounts liveAccounts;
-    private final AccountOpenings openings;
+    private final MySqlOpenings openings;
     private final PayloadCipher cipher;
 
     InsertPreparation(Transactor database, LiveAccounts liveAccounts, PayloadCipher cipher) {
@@ -74,13 +76,29 @@ final class InsertPreparation {
     }
 
     private NewTask applyOpening(NewTask task) {
-        PaymentFacts facts = task.event().facts();
-        return facts.restatedAt().isPresent()
-                        && facts.restatesMovementBefore(openings.openedAt(
-                                task.payment().account(task.source()),
-                                task.payment().formerAccounts()))
+        String account = task.payment().account(task.source());
+        boolean isTest = task.payment().event().isTest();
+        if (!isTest && isProvidersWebhook(task)) {
+            liveAccounts.markSwitched(openings, account);
+        }
+        return task.event()
+                        .facts()
+                        .restatedAt()
+                        .filter(made -> openings.byDefault(
+                                        account, task.payment().formerAccounts(), false)
+                                .precedesRestated(made, task.event().occurredAt(), isTest))
+                        .isPresent()
                 ? task.asOpeningFact()
                 : task;
+    }
+
+    /** Anybody can send a hint, so only the events that confirm it count. A provider's test button sends a probe. */
+    private static boolean isProvidersWebhook(NewTask task) {
+        String address = task.request().remoteAddress();
+        return !address.isEmpty()
+                && !address.startsWith(RecoveredRequests.MARK)
+                && !task.event().eventId().startsWith(InquiryTasks.ID_PREFIX)
+                && !task.event().hold().equals(Judgement.Genuine.PROBE);
     }
 
     /** Makes an event collide with the row that an earlier version stored for it under another id or effect key. */

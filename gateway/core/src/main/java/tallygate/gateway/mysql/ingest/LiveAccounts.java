@@ -30,6 +30,7 @@ public final class LiveAccounts {
     private static final long RESAMPLE_NANOS = Duration.ofMinutes(1).toNanos();
 
     private final Set<String> live = ConcurrentHashMap.newKeySet();
+    private final Set<String> switched = ConcurrentHashMap.newKeySet();
     private final Map<String, Long> checkedAt = new ConcurrentHashMap<>();
     private final Map<String, Long> sampledAt = new ConcurrentHashMap<>();
     private final LongSupplier nanos;
@@ -42,6 +43,14 @@ public final class LiveAccounts {
         if (!live.contains(account)) {
             database.update("mark live account", MARK, IdColumns.column(account));
             live.add(account);
+        }
+    }
+
+    /** For a live webhook, as opposed to a recovered event. */
+    void markSwitched(MySqlOpenings openings, String account) {
+        if (!switched.contains(account)) {
+            openings.recordSwitch(account);
+            switched.add(account);
         }
     }
 

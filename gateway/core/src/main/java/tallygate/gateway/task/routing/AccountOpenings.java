@@ -1,21 +1,19 @@
 package tallygate.gateway.task.routing;
 
 import java.time.Instant;
-import java.util.List;
+import tallygate.gateway.runtime.StoreException;
 
-/** When the gateway took over each account. The shop has booked earlier movements by other means. */
+/** Finds each account's {@link Opening}. */
 @FunctionalInterface
 public interface AccountOpenings {
-
     /**
-     * The earliest stored opening under any of the account's names. An account that has none opens now.
+     * The opening that the configuration states, or else the earliest under any of the account's names.
      *
      * @throws StoreException if the database is unavailable
      */
-    Instant openedAt(String account, List<String> formerNames);
+    Opening opening(String account, EventRouting routing);
 
-    /** The opening that the configuration states, or else the stored one. */
     default Instant openedAt(String account, EventRouting routing) {
-        return routing.opened().orElseGet(() -> openedAt(account, routing.formerAccounts()));
+        return opening(account, routing).at();
     }
 }

@@ -24,6 +24,7 @@ import tallygate.gateway.task.PaymentInfo;
  * @param additional routes that get a task for the events they select
  * @param statesEnvironment whether the endpoint's {@code environment} is set and so decides about test events
  * @param opened the account's opening, if the configuration states it
+ * @param ordersKeepUrl an order may keep the notify URL that it was created with, so that a switch takes effect slowly
  * @param isSandbox only {@code environment: test} can tell that the endpoint's events are tests; see {@link Sandboxes}
  */
 public record EventRouting(
@@ -32,6 +33,7 @@ public record EventRouting(
         boolean statesEnvironment,
         List<String> formerAccounts,
         Optional<Instant> opened,
+        boolean ordersKeepUrl,
         boolean isSandbox,
         boolean feedsSagas) {
     /** Event and order ids of the test webhooks that the console sends start with this. */
@@ -84,6 +86,7 @@ public record EventRouting(
                 List.of(),
                 Optional.empty(),
                 false,
+                false,
                 false);
     }
 
@@ -134,6 +137,7 @@ public record EventRouting(
                 statesEnvironment,
                 formerAccounts,
                 opened,
+                ordersKeepUrl,
                 isSandbox,
                 feedsSagas);
     }

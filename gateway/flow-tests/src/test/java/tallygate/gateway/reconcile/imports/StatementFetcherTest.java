@@ -88,8 +88,8 @@ class StatementFetcherTest {
                 "event_gap_mark")) {
             change("DELETE FROM " + table);
         }
-        change("INSERT INTO event_gap_mark (source, confirmed_until, configured_at) VALUES ('shop', '1970-01-01',"
-                + " '2026-01-01')");
+        change("INSERT INTO event_gap_mark (source, confirmed_until, configured_at, awaits_switch) VALUES ('shop',"
+                + " '1970-01-01', '2026-01-01', FALSE)");
     }
 
     @AfterEach

@@ -1,5 +1,7 @@
 package tallygate.gateway.stepped.orders;
 
+import java.time.ZoneOffset;
+import java.time.LocalDate;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -54,10 +56,10 @@ class OrderRecoveryTest {
     @ParameterizedTest
     @FieldSource("tallygate.gateway.stepped.orders.OrderProvider#ALL")
     void deliversWhatWasPaidOnceAndNothingElse(String name) throws Exception {
-        start(name, "route: orders", "");
+        start(name, "route: orders, opened: " + LocalDate.now(ZoneOffset.UTC), "");
         String unfit = "x".repeat(70);
         provider.pay("LOST-1", 4200);
-        provider.pay("BEFORE-1", PRICE, shop.gateway.now().minus(Duration.ofDays(2)));
+        provider.pay("BEFORE-1", PRICE, shop.gateway.now().minus(Duration.ofDays(3)));
         provider.set("UNPAID-1", State.UNPAID);
         provider.set("PAYING-1", State.PAYING);
         provider.set("CLOSED-1", State.CLOSED);

@@ -61,7 +61,7 @@ final class ReportingShop implements AutoCloseable {
         gateway = new SteppedGateway(folder, config(settings, more), start);
         onCall = new OnCall(gateway);
         providers.forEach(provider -> provider.serve(gateway));
-        gateway.advance(ofSeconds(2));
+        gateway.advance(ofSeconds(2)).assumeSwitched();
     }
 
     String config(String settings, String more) {

@@ -58,6 +58,7 @@ record SimulatedRoutes(Kind main, boolean everyEvent, boolean isRenamed, boolean
                 List.of(),
                 Optional.empty(),
                 false,
+                false,
                 false);
     }
 

@@ -17,6 +17,7 @@ import tallygate.gateway.reconcile.recovery.GapStore;
 import tallygate.gateway.reconcile.recovery.SkippedStore;
 import tallygate.gateway.task.RecoveredRequests;
 import tallygate.gateway.task.routing.EventRouting;
+import tallygate.gateway.task.routing.Opening;
 
 /** Stores the checkpoints of gap checks. */
 public final class MySqlGapStore implements GapStore {
@@ -28,34 +29,11 @@ public final class MySqlGapStore implements GapStore {
 
     private static final String RELEASE = "UPDATE event_gap_mark SET lease_until = UTC_TIMESTAMP(3) WHERE source = ?";
 
-    static final String AWAITS_SWITCH = "confirmed_until < '1971-01-01' AND checked_at <= configured_at";
-
-    private static final String READ = "SELECT confirmed_until, configured_at, " + AWAITS_SWITCH
-            + " AS awaits_switch FROM event_gap_mark WHERE source = ?";
+    private static final String READ = "SELECT confirmed_until, configured_at FROM event_gap_mark WHERE source = ?";
 
     private static final String CHECKED_WITHIN =
             "SELECT checked_at FROM event_gap_mark WHERE source = ? AND checked_at > UTC_TIMESTAMP(3) - INTERVAL ?"
                     + " MICROSECOND";
-
-    /**
-     * Sampled, so that the statement stays short. The tests of the console and of {@code sign} do not come from the
-     * provider.
-     */
-    private static final String FIRST_WEBHOOK = """
-        SELECT created_at
-        FROM (SELECT created_at FROM async_task
-              WHERE source = ? AND remote_address <> '' AND remote_address NOT LIKE 'recovered:%%'
-                AND event_id NOT LIKE '%1$s%%' AND biz_id NOT LIKE '%1$s%%'
-              LIMIT 10000) sampled
-        ORDER BY created_at LIMIT 1
-        """.formatted(EventRouting.TRIAL_PREFIX);
-
-    private static final String MOVE_OPENING = """
-        UPDATE event_gap_mark
-        SET configured_at = GREATEST(configured_at, CAST(? AS DATETIME(3))), checked_at = CAST(? AS DATETIME(3)),
-            lease_until = UTC_TIMESTAMP(3)
-        WHERE source = ?
-        """;
 
     /** The checkpoint never moves backwards. */
     private static final String CONFIRM = """
@@ -91,7 +69,12 @@ public final class MySqlGapStore implements GapStore {
 
     @Override
     public Instant openedAt(String account, List<String> formerNames) {
-        return new MySqlOpenings(transactor).openedAt(account, formerNames);
+        return new MySqlOpenings(transactor).stored(account, formerNames, false).at();
+    }
+
+    @Override
+    public Opening opening(String account, EventRouting routing) {
+        return new MySqlOpenings(transactor).opening(account, routing);
     }
 
     @Override
@@ -112,10 +95,7 @@ public final class MySqlGapStore implements GapStore {
                 return Optional.empty();
             }
             return session.prepare(READ, IdColumns.column(source))
-                    .first(row -> new Mark(
-                            row.instant("confirmed_until"),
-                            row.instant("configured_at"),
-                            row.getBoolean("awaits_switch")));
+                    .first(row -> new Mark(row.instant("confirmed_until"), row.instant("configured_at")));
         });
     }
 
@@ -126,14 +106,13 @@ public final class MySqlGapStore implements GapStore {
     }
 
     @Override
-    public Optional<Instant> firstWebhook(String source) {
-        return transactor.first(
-                "find first webhook", row -> row.instant("created_at"), FIRST_WEBHOOK, IdColumns.column(source));
+    public void recordSwitch(String source) {
+        new MySqlOpenings(transactor).recordSwitch(source);
     }
 
     @Override
-    public void moveOpening(String source, Instant to) {
-        transactor.update("move account opening", MOVE_OPENING, to, to, IdColumns.column(source));
+    public boolean hasLiveWebhook(String source) {
+        return new MySqlOpenings(transactor).hasLiveWebhook(source);
     }
 
     @Override

@@ -23,6 +23,7 @@ import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.question.OrderQuestions;
 import tallygate.gateway.mysql.question.OrderQuestions.Status;
+import tallygate.gateway.reconcile.ShopOrder;
 import tallygate.gateway.reconcile.recovery.OrderAnswer;
 import tallygate.gateway.reconcile.recovery.OrderQuestionStore;
 
@@ -130,6 +131,8 @@ public final class MySqlOrderQuestionStore implements OrderQuestionStore {
         """.formatted(ASKED);
 
     private static final String NAMED = "SELECT source FROM order_question WHERE order_no = ? AND is_named";
+
+    private static final String REPORTED = "SELECT status FROM told_order WHERE order_no = ? AND file_id = 0";
 
     /** The versions of a provider's API, such as wechatpay-v2 and wechatpay-v3, share its transaction ids. */
     private static final String AT_ANOTHER_ACCOUNT = """
@@ -403,6 +406,13 @@ public final class MySqlOrderQuestionStore implements OrderQuestionStore {
     public Set<String> namedAccounts(String order) {
         return Set.copyOf(transactor.list(
                 "find named accounts", row -> row.text("source"), NAMED, (Object) IdColumns.column(order)));
+    }
+
+    @Override
+    public Optional<ShopOrder.State> reportedState(String order) {
+        return transactor.first(
+                "read reported order", row -> ShopOrder.State.values()[row.getInt("status")], REPORTED, (Object)
+                        IdColumns.column(order));
     }
 
     @Override

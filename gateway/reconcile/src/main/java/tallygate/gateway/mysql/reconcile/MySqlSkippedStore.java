@@ -20,6 +20,7 @@ import tallygate.gateway.reconcile.StoredStatementRow;
 import tallygate.gateway.reconcile.recovery.SkippedStore;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.task.routing.EventRouting;
+import tallygate.gateway.task.routing.Opening;
 
 /** Stores an account's first start, and finds the movements between it and the opening. */
 final class MySqlSkippedStore implements SkippedStore {
@@ -37,9 +38,9 @@ final class MySqlSkippedStore implements SkippedStore {
         """;
 
     private static final String READ = """
-        SELECT %s AS first_start, started_at IS NOT NULL AS is_kept, %s AS awaits_switch, skipped_listed_until, skipped_recovered_from
+        SELECT %s AS first_start, started_at IS NOT NULL AS is_kept, skipped_listed_until, skipped_recovered_from
           FROM event_gap_mark WHERE source = ?
-        """.formatted(START, MySqlGapStore.AWAITS_SWITCH);
+        """.formatted(START);
 
     private static final String KEEP_START = "UPDATE event_gap_mark SET started_at = " + START + " WHERE source = ?";
     private static final String MARK_LISTED = "UPDATE event_gap_mark SET skipped_listed_until = ? WHERE source = ?";
@@ -68,7 +69,9 @@ final class MySqlSkippedStore implements SkippedStore {
 
     @Override
     public Optional<Interval> interval(String source, EventRouting routing) {
-        Instant until = new MySqlOpenings(transactor).openedAt(source, routing.formerAccounts());
+        Opening opening =
+                new MySqlOpenings(transactor).stored(source, routing.formerAccounts(), routing.ordersKeepUrl());
+        Instant until = opening.at();
         return transactor
                 .first(
                         "read first start",
@@ -80,13 +83,14 @@ final class MySqlSkippedStore implements SkippedStore {
                             return Optional.of(new Interval(
                                             since.truncatedTo(ChronoUnit.SECONDS),
                                             until,
+                                            opening.directUntil(),
                                             row.getBoolean("is_kept"),
-                                            row.getBoolean("awaits_switch"),
+                                            opening.awaitsSwitch(),
                                             row.optionalInstant("skipped_listed_until")
                                                     .orElse(Instant.EPOCH),
                                             row.optionalInstant("skipped_recovered_from")
                                                     .orElse(until)))
-                                    .filter(_ -> since.isBefore(until));
+                                    .filter(_ -> since.isBefore(opening.directUntil()));
                         },
                         READ,
                         IdColumns.column(source))
@@ -150,10 +154,10 @@ final class MySqlSkippedStore implements SkippedStore {
                         ROWS,
                         IdColumns.column(source),
                         day(interval.since()).minusDays(1),
-                        day(interval.until()).plusDays(DAYS_LATE),
+                        day(interval.directUntil()).plusDays(DAYS_LATE),
                         new MatchResult.BeforeOpening().code(),
                         interval.since(),
-                        interval.until()));
+                        interval.directUntil()));
     }
 
     private static Movement movement(StoredStatementRow stored) {

@@ -16,7 +16,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.ToLongBiFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.Sentence;
 import tallygate.callback.provider.EventList;
@@ -145,12 +144,11 @@ public final class GapCheck {
             watchedSince.put(source, now);
         }
         watchedSince.putIfAbsent(source, mark.get().confirmedUntil().equals(Instant.EPOCH) ? Instant.EPOCH : startedAt);
-        boolean mayMove = target.routing().opened().isEmpty();
-        if (mayMove) {
+        if (target.routing().opened().isEmpty()) {
             store.skipped().keepStart(source);
         }
-        Checked checked = mayMove && mark.get().awaitsSwitch()
-                ? awaitSwitch(source, target, list.get(), now, isAfterFailover)
+        Checked checked = awaitsSwitch(source, target, list.get())
+                ? testCredentials(source, target, list.get(), now)
                 : advance(source, target, list.get(), mark.get(), now, isAfterFailover);
         if (checked instanceof Checked.Failed) {
             // Another node may be able to reach the provider.
@@ -171,12 +169,11 @@ public final class GapCheck {
             boolean isAfterFailover)
             throws InterruptedException {
         Instant settled = now.minus(SETTLE);
-        Instant since = rangeStart(mark, target, now, isAfterFailover);
+        Instant since = rangeStart(mark, store.openedAt(source, target.routing()), now, isAfterFailover);
         // Recent events are normally left to their webhooks. After a failover they are the ones that were lost.
         Instant until = isAfterFailover ? now.plusSeconds(1) : settled;
         if (!since.isBefore(until)) {
-            store.release(source);
-            return new Checked.Skipped("account " + source + " opened less than five minutes ago");
+            return testCredentials(source, target, list, now);
         }
         Instant oldest = now.minus(list.retention()).plus(SETTLE);
         boolean isTooLate = since.isBefore(oldest);
@@ -197,24 +194,22 @@ public final class GapCheck {
         return checked;
     }
 
-    /**
-     * The shop gets the provider's events itself until the webhook is switched, so the opening moves along until one
-     * has arrived or the provider lists it. The list is read only to test the credentials, unless a failover may have
-     * lost events since the switch. {@link SkippedEventCheck} tests them once it has something to compare.
-     */
-    private Checked awaitSwitch(
-            String source, Account.Target target, EventList list, Instant now, boolean isAfterFailover)
-            throws InterruptedException {
-        Optional<Instant> switched = Stream.concat(Stream.of(source), target.routing().formerAccounts().stream())
-                .flatMap(account -> store.firstWebhook(account).stream())
-                .min(Comparator.naturalOrder());
-        store.moveOpening(source, switched.orElse(now));
-        if (switched.isPresent() || !subscription(source, target, list).own().isEmpty()) {
-            store.confirm(source, switched.orElse(now));
-            if (isAfterFailover) {
-                return check(source, target, true);
-            }
+    /** The shop gets the provider's events itself until a live webhook has arrived here, or the provider lists our URL. */
+    private boolean awaitsSwitch(String source, Account.Target target, EventList list) throws InterruptedException {
+        if (!store.opening(source, target.routing()).awaitsSwitch()) {
+            return false;
         }
+        if (subscription(source, target, list).own().isEmpty()) {
+            return true;
+        }
+        store.recordSwitch(source);
+        return false;
+    }
+
+    /** The check until five minutes after the opening, which recovers nothing. {@link SkippedEventCheck} reads the list once it can. */
+    private Checked testCredentials(String source, Account.Target target, EventList list, Instant now)
+            throws InterruptedException {
+        store.confirm(source, Instant.EPOCH);
         if (store.skipped()
                 .interval(source, target.routing())
                 .filter(skipped -> skipped.since().isBefore(now.minus(SETTLE)))
@@ -231,13 +226,12 @@ public final class GapCheck {
      * Starts before the checkpoint, but never before the account was configured or opened: earlier payments need an
      * explicit backfill.
      */
-    private static Instant rangeStart(GapStore.Mark mark, Account.Target target, Instant now, boolean isAfterFailover) {
+    private static Instant rangeStart(GapStore.Mark mark, Instant opening, Instant now, boolean isAfterFailover) {
         Instant since = mark.confirmedUntil().minus(OVERLAP);
         if (isAfterFailover && since.isAfter(now.minus(FAILOVER))) {
             since = now.minus(FAILOVER);
         }
-        return Collections.max(
-                List.of(since, mark.configuredAt(), target.routing().opened().orElse(since)));
+        return Collections.max(List.of(since, mark.configuredAt(), opening));
     }
 
     Optional<EventList> eventList(Account.Target target) {

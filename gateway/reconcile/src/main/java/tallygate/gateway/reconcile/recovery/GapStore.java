@@ -17,9 +17,8 @@ public interface GapStore extends AccountOpenings {
      *
      * @param confirmedUntil by the provider's clock; the epoch before the first check
      * @param configuredAt the account's stored opening
-     * @param awaitsSwitch nothing has shown yet that the provider sends its webhooks here
      */
-    record Mark(Instant confirmedUntil, Instant configuredAt, boolean awaitsSwitch) {}
+    record Mark(Instant confirmedUntil, Instant configuredAt) {}
 
     /** Records that the account is configured, unless that is already known. */
     void register(String source);
@@ -33,14 +32,13 @@ public interface GapStore extends AccountOpenings {
     /** When any node last completed a check of the account, if that is less than this long ago. */
     Optional<Instant> checkedWithin(String source, Duration age);
 
-    /** When the account's first webhook arrived. */
-    Optional<Instant> firstWebhook(String source);
+    /** Records that the provider sends the account's webhooks here. Only the first call counts. */
+    void recordSwitch(String source);
 
-    /**
-     * Moves the stored opening forward and releases the lease. The account still awaits the switch until it is
-     * confirmed.
-     */
-    void moveOpening(String source, Instant to);
+    boolean hasLiveWebhook(String source);
+
+    /** The stored opening, even if the configuration states another. */
+    Instant openedAt(String account, List<String> formerNames);
 
     /** What the task's route has about the same object, payment or order. */
     List<RelatedTask> related(EventRouting.Routed task);

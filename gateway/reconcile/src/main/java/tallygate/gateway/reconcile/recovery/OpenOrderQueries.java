@@ -169,7 +169,8 @@ public final class OpenOrderQueries {
                             question.order(),
                             question.account(),
                             endpoint,
-                            () -> store.namedAccounts(question.order())),
+                            () -> store.namedAccounts(question.order()),
+                            true),
                     found,
                     question.urgentFor().isEmpty() && !question.isPaid());
         } catch (RuntimeException e) {

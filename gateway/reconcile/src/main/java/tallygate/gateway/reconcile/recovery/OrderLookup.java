@@ -22,8 +22,10 @@ import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.LocalPayment;
+import tallygate.gateway.reconcile.ShopOrder;
 import tallygate.gateway.reconcile.recovery.OrderAnswer.Kind;
 import tallygate.gateway.task.intake.MissedWebhook;
+import tallygate.gateway.task.routing.Opening;
 
 /** Asks a provider about an order by its number, and recovers a payment whose webhook has not come. Thread-safe. */
 public final class OrderLookup {
@@ -48,11 +50,13 @@ public final class OrderLookup {
      * An order at one account.
      *
      * @param named the accounts that the shop or an operator has named for the order; empty if none
+     * @param wasOpen the shop has reported it as open, or a saga has waited for it
      */
-    record Subject(String order, String account, String endpoint, Supplier<Set<String>> named) {}
+    record Subject(String order, String account, String endpoint, Supplier<Set<String>> named, boolean wasOpen) {}
 
     private final InquiryProcessor.Stores stores;
     private final OrderQuestionStore questions;
+    private final SkippedStore skipped;
     private final ProviderClients providerClients;
     private final QueriedEventRecovery queried;
     private final Supplier<InquiryProcessor.Schedule> schedule;
@@ -61,11 +65,13 @@ public final class OrderLookup {
     public OrderLookup(
             InquiryProcessor.Stores stores,
             OrderQuestionStore questions,
+            SkippedStore skipped,
             Recovery recovery,
             ProviderClients providerClients,
             Supplier<InquiryProcessor.Schedule> schedule) {
         this.stores = stores;
         this.questions = questions;
+        this.skipped = skipped;
         this.providerClients = providerClients;
         this.queried = new QueriedEventRecovery(stores, recovery, providerClients);
         this.schedule = schedule;
@@ -172,16 +178,17 @@ public final class OrderLookup {
         if (!isBooked && questions.isAtAnotherAccount(account, target.get().provider(), payment.providerTxnId())) {
             return answer(Kind.KNOWN, payment);
         }
-        Instant opening = stores.openings().openedAt(account, target.get().routing());
-        if (!isBooked && payment.occurredAt().filter(opening::isAfter).isPresent()) {
-            return answer(Kind.BEFORE_OPENING, payment);
-        }
         if (stores.discrepancies().isAccepted(account, inquiry.reference(), DiscrepancyKind.CALLBACK_MISSING.code())) {
             return answer(Kind.ACCEPTED, payment);
         }
         Duration left = leftToWebhook(payment);
         if (!isBooked && awaitsWebhook && left.isPositive()) {
             return answer(Kind.PAID_RECENTLY, payment).withPause(Optional.of(left));
+        }
+        if (!isBooked && isLeftToShop(subject, target.get(), payment)) {
+            new SkippedMoney(skipped, stores.discrepancies(), account)
+                    .add(target.get().routing(), movements);
+            return answer(Kind.BEFORE_OPENING, payment);
         }
         Optional<OrderAnswer> doubt = isBooked ? Optional.empty() : doubtAboutAccount(subject, inquiry, payment);
         if (doubt.isPresent()) {
@@ -212,6 +219,18 @@ public final class OrderLookup {
         }
         Instant paidAt = payment.occurredAt().orElseGet(tools().clock()::instant);
         return answer(Kind.RECOVERED, payment).withRecovered(MissedWebhook.of(payment, paidAt));
+    }
+
+    /** A shop that has called its order paid may have had the webhook itself. */
+    private boolean isLeftToShop(Subject subject, Account.Target target, PaymentEvent payment) {
+        Opening opening = stores.openings().opening(subject.account(), target.routing());
+        boolean isOpen = questions
+                .reportedState(subject.order())
+                .map(state -> state == ShopOrder.State.OPEN || (subject.wasOpen() && state != ShopOrder.State.PAID))
+                .orElse(subject.wasOpen());
+        return payment.occurredAt()
+                .filter(paidAt -> opening.leavesToShop(paidAt, isOpen))
+                .isPresent();
     }
 
     /**

@@ -60,7 +60,7 @@ public final class OrderQueryService {
         List<Result> results = new ArrayList<>();
         for (var one : endpoints.entrySet()) {
             var subject = new OrderLookup.Subject(
-                    order, one.getKey(), one.getValue(), () -> isNamed ? endpoints.keySet() : Set.of());
+                    order, one.getKey(), one.getValue(), () -> isNamed ? endpoints.keySet() : Set.of(), false);
             OrderAnswer answer = lookup.settle(subject, lookup.query(one.getValue(), order), false);
             store.record(order, one.getKey(), one.getValue(), answer);
             if (answer.kind() == OrderAnswer.Kind.UNKNOWN && accounts.get().isOn()) {

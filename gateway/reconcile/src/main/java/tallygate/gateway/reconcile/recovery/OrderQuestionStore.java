@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.gateway.reconcile.ShopOrder;
 
 /** The queue of queries about open orders, and each account's pace. Times use the database's clock. */
 public interface OrderQuestionStore {
@@ -86,6 +87,9 @@ public interface OrderQuestionStore {
 
     /** The accounts that the shop has named for the order. */
     Set<String> namedAccounts(String order);
+
+    /** What the shop has last reported through the API. */
+    Optional<ShopOrder.State> reportedState(String order);
 
     /** Whether an event that may move money has brought the transaction to another account of this provider. */
     boolean isAtAnotherAccount(String account, String provider, String transaction);

@@ -1,5 +1,6 @@
 package tallygate.gateway.reconcile.recovery;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import tallygate.gateway.ledger.Money;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.task.RecoveredRequests;
+import tallygate.gateway.task.routing.Opening;
 import tallygate.gateway.task.routing.OpeningFacts;
 
 /** Stores the events that a provider's response to an inquiry has and no webhook brought. */
@@ -168,12 +170,19 @@ final class QueriedEventRecovery {
         }
     }
 
-    /** The movement that the inquiry is about was announced, by a notification or a statement. */
+    /**
+     * The movement that the inquiry is about was announced, by a notification, a statement or the shop. If that is a
+     * payment from before the switch, the shop lacks its refunds too.
+     */
     private List<PaymentEvent> withOpeningFacts(Inquiry inquiry, Account.Target target, List<PaymentEvent> events) {
-        return OpeningFacts.mark(
-                events,
-                stores.openings().openedAt(inquiry.source(), target.routing()),
-                event -> events.size() == 1 || inquiry.isAbout(event));
+        Opening opening = stores.openings().opening(inquiry.source(), target.routing());
+        Instant since = events.stream()
+                .filter(event -> !opening.isStated() && inquiry.isAbout(event) && RefundRule.collects(event))
+                .flatMap(payment -> payment.occurredAt().stream())
+                .filter(opening.at()::isAfter)
+                .findFirst()
+                .orElse(opening.at());
+        return OpeningFacts.mark(events, since, event -> events.size() == 1 || inquiry.isAbout(event));
     }
 
     void recoverFailure(Inquiry inquiry, List<PaymentEvent> events, PaymentHistory history) {

@@ -1,18 +1,12 @@
 package tallygate.gateway.reconcile.recovery;
 
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import tallygate.callback.PaymentEvent;
-import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.EventList;
-import tallygate.gateway.ledger.EffectKey;
-import tallygate.gateway.ledger.Money;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.recovery.GapCheck.Checked;
 import tallygate.gateway.reconcile.recovery.SkippedStore.Interval;
@@ -80,7 +74,9 @@ final class SkippedEventCheck {
     private Optional<Checked> collect(Interval interval) throws InterruptedException {
         List<Movement> found = new ArrayList<>();
         Optional<Checked> failure = compare(listFrom(interval), interval.until(), missing -> {
-            movement(missing.event(), interval).ifPresent(found::add);
+            if (!OpeningFacts.isOpeningFact(missing.event().eventId())) {
+                SkippedMoney.movement(missing.event(), interval).ifPresent(found::add);
+            }
             return false;
         });
         if (failure.isEmpty()) {
@@ -102,31 +98,6 @@ final class SkippedEventCheck {
                 ? Optional.of(gaps.compare(source, target, list, new EventList.Span(from, to), onMissing))
                         .filter(Checked.Failed.class::isInstance)
                 : Optional.empty();
-    }
-
-    private static Optional<Movement> movement(PaymentEvent event, Interval interval) {
-        PaymentFacts facts = event.facts();
-        int sign = event.effect()
-                .map(effect -> EffectKey.parse(effect.key()).sign())
-                .orElse(0);
-        if (sign == 0
-                || facts.mode() == PaymentFacts.Mode.TEST
-                || OpeningFacts.isOpeningFact(event.eventId())
-                || facts.restatesMovementBefore(interval.since())) {
-            return Optional.empty();
-        }
-        // What a reversal moves depends on its target.
-        Optional<Money> amount = event.amountMinor().stream()
-                .filter(_ -> facts.reverses().isEmpty())
-                .mapToObj(minor -> new Money(sign * minor, event.currency()))
-                .findAny();
-        Instant time = event.occurredAt().filter(interval::contains).orElse(interval.since());
-        return Optional.of(new Movement(
-                event.effect().orElseThrow().key(),
-                event.bizId(),
-                amount,
-                time,
-                LocalDate.ofInstant(time, ZoneOffset.UTC)));
     }
 
     private Instant settled() {

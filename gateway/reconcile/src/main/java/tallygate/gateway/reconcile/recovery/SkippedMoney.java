@@ -1,5 +1,8 @@
 package tallygate.gateway.reconcile.recovery;
 
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,6 +16,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tallygate.callback.PaymentEvent;
+import tallygate.callback.PaymentFacts;
 import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
@@ -20,9 +25,11 @@ import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.reconcile.recovery.SkippedStore.Interval;
 import tallygate.gateway.reconcile.recovery.SkippedStore.Movement;
+import tallygate.gateway.task.routing.EventRouting;
 
 /**
  * Reports the payments and refunds between the gateway's first start and an account's opening, as one
@@ -77,6 +84,43 @@ public final class SkippedMoney {
             accepted.ifPresent(this::reopen);
             open.accept(finding(interval.orElseThrow(), movements));
         }
+    }
+
+    /** Reports the skipped movements among these events, which a query has returned and which are not delivered. */
+    public void add(EventRouting routing, List<PaymentEvent> events) {
+        store.interval(source, routing).ifPresent(interval -> {
+            List<Movement> skipped = events.stream()
+                    .filter(event ->
+                            event.occurredAt().filter(interval::contains).isPresent())
+                    .flatMap(event -> movement(event, interval).stream())
+                    .toList();
+            if (!skipped.isEmpty()) {
+                store.addListed(source, skipped, interval.listedUntil());
+                report(Optional.of(interval), discrepancies::open);
+            }
+        });
+    }
+
+    static Optional<Movement> movement(PaymentEvent event, Interval interval) {
+        PaymentFacts facts = event.facts();
+        int sign = event.effect()
+                .map(effect -> EffectKey.parse(effect.key()).sign())
+                .orElse(0);
+        if (sign == 0 || facts.mode() == PaymentFacts.Mode.TEST || facts.restatesMovementBefore(interval.since())) {
+            return Optional.empty();
+        }
+        // What a reversal moves depends on its target.
+        Optional<Money> amount = event.amountMinor().stream()
+                .filter(_ -> facts.reverses().isEmpty())
+                .mapToObj(minor -> new Money(sign * minor, event.currency()))
+                .findAny();
+        Instant time = event.occurredAt().filter(interval::contains).orElse(interval.since());
+        return Optional.of(new Movement(
+                event.effect().orElseThrow().key(),
+                event.bizId(),
+                amount,
+                time,
+                LocalDate.ofInstant(time, ZoneOffset.UTC)));
     }
 
     private void resolve() {
@@ -158,7 +202,7 @@ public final class SkippedMoney {
         Sentence sentence = Sentence.of(
                 MESSAGE,
                 interval.since(),
-                interval.until().truncatedTo(ChronoUnit.SECONDS),
+                interval.directUntil().truncatedTo(ChronoUnit.SECONDS),
                 movements.size(),
                 unknown == 0
                         ? Sentence.verbatim(Money.sums(amounts))

@@ -17,7 +17,7 @@ import tallygate.gateway.task.routing.EventRouting;
  * payment of 2 May directly, so {@link SkippedMoney} reports that payment and nothing delivers it. If the shop lacks
  * it, the operator sets the endpoint's {@code opened} to 2 May, and {@link SkippedEventCheck} recovers it.
  *
- * <p>Such movements are found in two places: the provider's event list, and imported statements.
+ * <p>Such movements are found in imported statements, in the provider's event list, and in responses to queries.
  */
 public interface SkippedStore {
     /**
@@ -25,6 +25,7 @@ public interface SkippedStore {
      *
      * @param since the first start, or the endpoint's {@code opened} if that is later
      * @param until the time to which the opening has moved; exclusive
+     * @param directUntil later than {@code until} if older orders may still have notified the shop after the switch
      * @param isStartKept false if the first start is an estimate, because version 0.5.0 overwrote it; movements are
      *     then reported but never recovered
      * @param awaitsSwitch whether the webhook URL has yet to be switched, so that {@code until} still moves
@@ -34,12 +35,13 @@ public interface SkippedStore {
     record Interval(
             Instant since,
             Instant until,
+            Instant directUntil,
             boolean isStartKept,
             boolean awaitsSwitch,
             Instant listedUntil,
             Instant recoveredFrom) {
         public boolean contains(Instant time) {
-            return !time.isBefore(since) && time.isBefore(until);
+            return !time.isBefore(since) && time.isBefore(directUntil);
         }
     }
 
@@ -58,7 +60,7 @@ public interface SkippedStore {
     /** Records the account's first start, which moving the opening would otherwise overwrite. */
     void keepStart(String source);
 
-    /** Stores movements from the event list, each effect once, and sets {@link Interval#listedUntil}. */
+    /** Stores movements from the event list or a query, each effect once, and sets {@link Interval#listedUntil}. */
     void addListed(String source, Collection<Movement> movements, Instant until);
 
     /** Sets {@link Interval#recoveredFrom}, so that the same time is not recovered again. */

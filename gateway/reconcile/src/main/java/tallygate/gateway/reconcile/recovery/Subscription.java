@@ -79,8 +79,8 @@ public record Subscription(Set<String> types, List<Webhooks.Webhook> own, Option
             List<Webhooks.Webhook> own, List<Webhooks.Webhook> enabled, List<String> missing) {
         if (own.isEmpty()) {
             return Optional.of("The provider has no webhook for this endpoint. Point the shop's webhook to it, or set"
-                    + " public-url if a proxy rewrites its URL. Until the first webhook, events are recovered only if"
-                    + " the endpoint sets opened. A shop that still gets them directly then has them twice.");
+                + " public-url if a proxy rewrites its URL. Until the first live webhook, events are recovered only if"
+                + " the endpoint sets opened. A shop that still gets them directly then has them twice.");
         }
         if (enabled.isEmpty()) {
             return Optional.of("The provider's webhook for this endpoint is disabled. Enable it.");

@@ -105,7 +105,7 @@ public final class WebhookSettingsCheck {
         // One that is not listed may only have another URL, behind a proxy.
         boolean isDead = found.sendsNothing()
                 && (!found.own().isEmpty() || (hasLostEvents && !lastWebhooks.containsKey(account)));
-        boolean isCritical = isDead && marks.firstWebhook(account).isPresent();
+        boolean isCritical = isDead && marks.hasLiveWebhook(account);
         if (isCritical) {
             critical.add(account);
         }

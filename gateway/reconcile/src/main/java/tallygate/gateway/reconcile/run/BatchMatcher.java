@@ -27,6 +27,7 @@ import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.routing.Opening;
 
 /** Loads what is known about a batch of statement rows and matches them. It changes nothing. */
 final class BatchMatcher {
@@ -45,15 +46,23 @@ final class BatchMatcher {
          * Sets aside an older row that the ledger does not know: the shop booked it before the gateway took the account
          * over.
          */
-        Match withOpening(Instant openedAt) {
+        Match withOpening(Opening opening) {
             boolean isUnknown = row().kind().sign() != 0
                     && result.action() != MatchResult.Action.NOTE
                     && listed().isEmpty()
                     && result.taskId().isEmpty()
                     && known.voided(row()).isEmpty();
-            return isUnknown && row().occurredAt().isBefore(openedAt)
+            return isUnknown && isLeftToShop(opening)
                     ? new Match(stored, new MatchResult.BeforeOpening(), known, isCorrected)
                     : this;
+        }
+
+        /** After the switch, an event of the row's payment shows that its order has the gateway's notify URL. */
+        boolean isLeftToShop(Opening opening) {
+            ShopOrder order = known.orders().get(row().ids().order());
+            return opening.leavesToShop(row().occurredAt(), order != null && order.isReportedOpen())
+                    && (row().occurredAt().isBefore(opening.at())
+                            || known.link().paymentTasks().isEmpty());
         }
     }
 

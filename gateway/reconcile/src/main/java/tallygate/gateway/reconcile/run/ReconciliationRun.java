@@ -37,8 +37,11 @@ import tallygate.gateway.reconcile.StoredStatementRow;
 import tallygate.gateway.reconcile.recovery.SkippedMoney;
 import tallygate.gateway.reconcile.recovery.SkippedStore;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.ProviderFormat;
+import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.routing.Opening;
 
 /**
  * One run over a period. Every day's rows are matched before anything is recovered or reported missing, because a
@@ -69,7 +72,7 @@ final class ReconciliationRun {
     private final Instant now;
     private final DiscrepancyTracker tracker;
     private final BookingPool pool;
-    private final Instant openedAt;
+    private final Opening opening;
     private final Optional<SkippedStore.Interval> skipped;
     private final SkippedMoney skippedMoney;
     private final Map<LocalDate, Map<String, Long>> counts = new HashMap<>();
@@ -102,8 +105,8 @@ final class ReconciliationRun {
         this.now = owner.providerClients().tools().clock().instant();
         this.tracker = new DiscrepancyTracker(stores.discrepancies(), stores.reports(), account);
         this.pool = new BookingPool(store, account, tracker);
-        this.openedAt = stores.openings()
-                .openedAt(source, account.endpoints().getFirst().routing());
+        this.opening =
+                stores.openings().opening(source, account.endpoints().getFirst().routing());
         this.skipped = stores.openings()
                 .skipped()
                 .interval(source, account.endpoints().getFirst().routing());
@@ -152,7 +155,7 @@ final class ReconciliationRun {
         pool.reportMisses(period, listener, this::count);
         new Payouts(stores, account).check(period, tracker);
         new Balances(stores, account, period).check(source, tracker);
-        new OrderCheck(stores, account, tracker).run(period, openedAt);
+        new OrderCheck(stores, account, tracker).run(period, opening.at());
         if (hasSkippedRows || skippedMoney.isOpen()) {
             skippedMoney.report(skipped, tracker::open);
         }
@@ -178,7 +181,7 @@ final class ReconciliationRun {
                 .filter(row -> !period.contains(row.day()) && REMATCHED.contains(row.result()));
         List<RowResult> results = new ArrayList<>();
         for (BatchMatcher.Match found : load(disagreeing).match(now)) {
-            BatchMatcher.Match match = found.withOpening(openedAt);
+            BatchMatcher.Match match = found.withOpening(opening);
             // A partial refund leaves the result as it is, but changes what its discrepancy says.
             if (!match.result().rowCode().equals(match.stored().result())
                     || (OrderMatcher.RESULTS.contains(match.result().code())
@@ -249,7 +252,7 @@ final class ReconciliationRun {
     }
 
     private BatchMatcher load(Stream<StoredStatementRow> rows) {
-        return new BatchMatcher(store, stores.orders(), account, rows.toList(), tracker, openedAt);
+        return new BatchMatcher(store, stores.orders(), account, rows.toList(), tracker, opening.at());
     }
 
     /** An unfinished import may still lack the row that reverses a payment, so its rows are left alone. */
@@ -261,7 +264,7 @@ final class ReconciliationRun {
     private void concludePage(LocalDate day, List<BatchMatcher.Match> page, boolean dryRun) {
         List<RowResult> results = new ArrayList<>();
         for (BatchMatcher.Match found : page) {
-            BatchMatcher.Match match = found.withOpening(openedAt);
+            BatchMatcher.Match match = found.withOpening(opening);
             hasSkippedRows |= isSkipped(match.row());
             idsAgree |= match.row().ids().firstIn(match.known().byEffect()).isPresent();
             if (dryRun) {
@@ -324,7 +327,7 @@ final class ReconciliationRun {
         List<RowResult> results = new ArrayList<>();
         for (BatchMatcher.Match match : matches) {
             boolean isApproved = tracker.isDeliveryApproved(match.row());
-            Optional<Sentence> refusal = isApproved ? Optional.empty() : refusal(match.row());
+            Optional<Sentence> refusal = isApproved ? Optional.empty() : refusal(match);
             RowRecovery.Outcome outcome = refusal.isPresent()
                     ? new RowRecovery.Outcome(match.result(), refusal)
                     : recovery.tryRecover(
@@ -358,13 +361,27 @@ final class ReconciliationRun {
     }
 
     /** Why only an operator may have the row delivered. */
-    private Optional<Sentence> refusal(StatementRow row) {
-        if (row.occurredAt().isBefore(openedAt) || (isSkipped(row) && skippedMoney.isAccepted())) {
+    private Optional<Sentence> refusal(BatchMatcher.Match match) {
+        StatementRow row = match.row();
+        if (match.isLeftToShop(opening) || (opening.isStated() && isSkipped(row) && skippedMoney.isAccepted())) {
             return RecoveryPolicy.refusal("before-opening");
+        }
+        if (isRefundOfDirectOrder(row)) {
+            return RecoveryPolicy.refusal("earlier-order");
         }
         return row.ids().effects().stream().anyMatch(effect -> store.isIgnored(source, effect))
                 ? RecoveryPolicy.refusal("ignored")
                 : Optional.empty();
+    }
+
+    /** Alipay sends a refund's notification to the URL of its order, however much later. */
+    private boolean isRefundOfDirectOrder(StatementRow row) {
+        return account.format() == ProviderFormat.ALIPAY
+                && row.kind() == RowKind.REFUND
+                && !opening.isStated()
+                && store.rowsNaming(source, List.of(row.ids().original())).stream()
+                        .anyMatch(other -> other.row().kind() == RowKind.PAY
+                                && other.result().equals(new MatchResult.BeforeOpening().code()));
     }
 
     /** Opens and resolves the row's discrepancies. */

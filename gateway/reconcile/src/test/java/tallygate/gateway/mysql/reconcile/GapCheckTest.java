@@ -71,7 +71,7 @@ class GapCheckTest {
     }
 
     private void configuredAt(String time) {
-        rig().execute("UPDATE event_gap_mark SET configured_at = '" + time + "'");
+        rig().execute("UPDATE event_gap_mark SET awaits_switch = FALSE, configured_at = '" + time + "'");
     }
 
     private ReconcileStoreRig rig() {

@@ -82,8 +82,8 @@ abstract class ReconcileRig {
         rig().empty();
         opened.clear();
         for (String account : List.of("shop", "wechat-shop", "alipay-shop", "stripe-eu", "adyen-eu", "cup", "own")) {
-            rig().execute("INSERT INTO event_gap_mark (source, confirmed_until, configured_at) VALUES ('" + account
-                    + "', '1970-01-01', '2026-01-01')");
+            rig().execute("INSERT INTO event_gap_mark (source, confirmed_until, configured_at, awaits_switch) VALUES ('"
+                    + account + "', '1970-01-01', '2026-01-01', FALSE)");
         }
     }
 

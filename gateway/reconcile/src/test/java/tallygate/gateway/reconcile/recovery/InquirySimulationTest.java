@@ -35,6 +35,7 @@ import tallygate.gateway.reconcile.SampleAccounts;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.task.InMemoryStore;
 import tallygate.gateway.task.TaskIds;
+import tallygate.gateway.task.routing.Opening;
 import tallygate.signature.RawRequest;
 
 /** Seeded simulation of inquiries with node crashes, expired leases and unavailable or undecided providers. */
@@ -116,7 +117,8 @@ class InquirySimulationTest {
         private InquiryProcessor node(java.util.function.Supplier<InquiryProcessor.Schedule> schedule) {
             Recovery recovery = new Recovery(tasks, ids::next, Duration.ofDays(400), () -> now, (_, _, _) -> false);
             return new InquiryProcessor(
-                    new InquiryProcessor.Stores(inquiries, statements(), discrepancies(), (_, _) -> Instant.EPOCH),
+                    new InquiryProcessor.Stores(
+                            inquiries, statements(), discrepancies(), (_, _) -> Opening.stated(Instant.EPOCH)),
                     recovery,
                     this,
                     schedule,
