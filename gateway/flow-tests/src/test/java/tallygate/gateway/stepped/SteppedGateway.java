@@ -447,7 +447,9 @@ public final class SteppedGateway implements StoredRows, AutoCloseable {
 
     /** As if each account's webhooks had long been sent here, so that even its first payment can be recovered. */
     public SteppedGateway assumeSwitched() throws SQLException {
-        runUntilIdle().execute("UPDATE event_gap_mark SET awaits_switch = FALSE, switched_at = NULL, configured_at = started_at");
+        runUntilIdle()
+                .execute("UPDATE event_gap_mark SET awaits_switch = FALSE, switched_at = NULL, configured_at ="
+                        + " started_at");
         return this;
     }
 

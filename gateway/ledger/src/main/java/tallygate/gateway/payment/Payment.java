@@ -29,8 +29,19 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
      * A task of the payment.
      *
      * @param eventId empty for a task that the ledger created
+     * @param account empty unless several accounts share the payment, which may each have had the event
      */
-    public record Member(TaskId task, String scope, String route, String eventId) {}
+    public record Member(TaskId task, String scope, String route, String eventId, String account) {
+        /** @param isShared another account has events of the payment too */
+        public static Member of(PaymentTask task, String eventId, boolean isShared) {
+            return new Member(
+                    task.id(),
+                    task.scope(),
+                    task.event().route(),
+                    eventId,
+                    isShared ? task.event().account() : "");
+        }
+    }
 
     /**
      * The task that delivers an entry to one route, or that holds the key of an effect whose amount is not known yet.
@@ -140,6 +151,13 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
                 .filter(member -> member.task().value() == task)
                 .flatMap(member -> facts.stream().filter(fact -> fact.eventId().equals(member.eventId())))
                 .findFirst();
+    }
+
+    /** The account that received the member's event; empty for a task that the ledger created. */
+    public Optional<String> accountOf(Member member) {
+        return member.account().isEmpty()
+                ? factOf(member.task().value()).map(Fact::account)
+                : Optional.of(member.account());
     }
 
     private static <T> List<T> concat(List<T> one, List<T> other) {

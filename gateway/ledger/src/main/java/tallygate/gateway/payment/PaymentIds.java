@@ -5,7 +5,8 @@ import java.util.Set;
 /** What a provider's id of a payment says beyond its own account. */
 public final class PaymentIds {
     /** GMO can be asked about orders too, but each of its shops chooses its own ids. */
-    private static final Set<String> UNIQUE_ACROSS_MERCHANTS = Set.of("wechatpay", "alipay", "toss");
+    private static final Set<String> UNIQUE_ACROSS_MERCHANTS =
+            Set.of("wechatpay", "alipay", "toss", "stripe", "paypal", "mollie");
 
     private PaymentIds() {}
 

@@ -120,7 +120,7 @@ final class LedgerSums {
         return payment.members().stream()
                 .filter(member -> !declined.contains(member.scope()))
                 .flatMap(member -> context
-                        .routeOf(member, account)
+                        .routeOf(member, payment.accountOf(member).orElse(account))
                         .filter(route -> routes.contains(route.name()))
                         .map(route -> new Receipt(member, route.sendsOriginal()))
                         .stream())

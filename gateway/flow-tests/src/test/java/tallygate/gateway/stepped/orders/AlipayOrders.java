@@ -3,6 +3,7 @@ package tallygate.gateway.stepped.orders;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import tallygate.gateway.stepped.SigningApi;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.imitation.AlipayMessages;
@@ -13,9 +14,17 @@ final class AlipayOrders extends OrderProvider {
 
     private final SigningApi signer;
 
+    /** By refund number, the amounts of the partial refunds. */
+    private final Map<String, Long> parts = new ConcurrentHashMap<>();
+
     AlipayOrders(String name) throws Exception {
         super("alipay", name);
         signer = new SigningApi("alipay", SigningApi.KeyMode.PUBLIC_KEY);
+    }
+
+    void refundPart(String order, long own, long total) {
+        refundUpTo(order, total);
+        parts.put("R" + order + "-" + total, own);
     }
 
     @Override
@@ -32,11 +41,18 @@ final class AlipayOrders extends OrderProvider {
     Reply respond(String request, Optional<Trade> trade) {
         if (request.contains("refund.query")) {
             Trade refunded = trade.orElseThrow();
+            String number = find("out_request_no\":\"([^\"]+)", request)
+                    .filter(parts::containsKey)
+                    .orElse("R" + refunded.order());
             return signed("alipay_trade_fastpay_refund_query", """
-                "code":"10000","trade_no":"%s","out_trade_no":"%2$s","out_request_no":"R%2$s","refund_amount":"%3$s",\
+                "code":"10000","trade_no":"%s","out_trade_no":"%2$s","out_request_no":"%5$s","refund_amount":"%3$s",\
                 "refund_status":"REFUND_SUCCESS","gmt_refund_pay":"%4$s"\
                 """.formatted(
-                            refunded.id(), refunded.order(), yuan(refunded.refunded()), time(refunded.at(), TIME, 8)));
+                            refunded.id(),
+                            refunded.order(),
+                            yuan(parts.getOrDefault(number, refunded.refunded())),
+                            time(refunded.at(), TIME, 8),
+                            number));
         }
         return signed(
                 "alipay_trade_query",

@@ -1,7 +1,5 @@
 package tallygate.gateway.stepped.orders;
 
-import java.time.ZoneOffset;
-import java.time.LocalDate;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +7,8 @@ import static tallygate.gateway.stepped.orders.ReportingShop.PRICE;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

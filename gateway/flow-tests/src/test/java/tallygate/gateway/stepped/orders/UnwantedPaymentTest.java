@@ -141,7 +141,7 @@ class UnwantedPaymentTest {
     }
 
     @Test
-    void aRenewalIsNoSecondPayment() throws Exception {
+    void theSameAmountOnALaterDayIsASecondPayment() throws Exception {
         shop.report("PLAN", "paid");
         pay(wechat, "PLAN", 5000);
         shop.gateway.skip(Duration.ofDays(1));
@@ -150,7 +150,7 @@ class UnwantedPaymentTest {
                 new OrderProvider.Trade("42000next", "PLAN", OrderProvider.State.PAID, 5000, shop.gateway.now(), 0));
         wechat.notifyPayment("PLAN");
 
-        assertThat(afterAMinute()).isEmpty();
+        assertThat(afterAMinute()).containsExactly("paid-twice PLAN");
         assertThat(shop.booked()).containsEntry("PLAN", 10000L);
     }
 }

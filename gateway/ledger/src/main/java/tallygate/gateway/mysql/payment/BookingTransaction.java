@@ -257,10 +257,14 @@ final class BookingTransaction {
             var group = new Group();
             group.tasks.add(task);
             List<String> own = keys.getOrDefault(task.id(), new ArrayList<>());
-            own.addAll(shared.joinable(task, own, elsewhere.getOrDefault(task.id(), List.of())));
+            // Where records clash, the payment's id decides, and not that of its subscription.
+            own.addAll(1, shared.joinable(task, elsewhere.getOrDefault(task.id(), List.of())));
             for (String key : own) {
                 String root = payments.root(key);
                 Group other = byKey.get(root);
+                if (shared.clash(task, group.keys, other == null ? List.of(root) : other.keys)) {
+                    continue;
+                }
                 if (other != null && groups.remove(other)) {
                     group.keys.addAll(other.keys);
                     group.tasks.addAll(other.tasks);

@@ -61,6 +61,7 @@ final class PaymentCodec {
             text("scope", member.scope());
             text("route", member.route());
             text("event", member.eventId());
+            text("account", member.account());
             out.writeEndObject();
         }
         out.writeEndArray();
@@ -174,7 +175,8 @@ final class PaymentCodec {
                                 new TaskId(node.required("id").asLong()),
                                 text(node, "scope"),
                                 text(node, "route"),
-                                text(node, "event"))),
+                                text(node, "event"),
+                                text(node, "account"))),
                 list(
                         json,
                         "carriers",

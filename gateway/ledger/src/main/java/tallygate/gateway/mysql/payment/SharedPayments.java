@@ -2,11 +2,13 @@ package tallygate.gateway.mysql.payment;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import tallygate.callback.PaymentFacts.Mode;
 import tallygate.callback.Sentence;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.EntryRules;
@@ -23,14 +25,18 @@ import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.TaskId;
 
 /**
- * Makes one payment of a recovered copy at one account and the provider's events at another. Example: a WeChat Pay v2
- * order is found by a query at the merchant's v3 account, and its webhook reaches the v2 account later.
+ * Makes one payment of the events that reach several accounts of a provider. Examples: one Stripe account has two
+ * endpoints; or a WeChat Pay v2 order is found by a query at the merchant's v3 account, and its webhook reaches the v2
+ * account later.
  *
- * <p>A copy stores its payment's id under all the provider's accounts, so a webhook finds it under its own key, and a
- * race fails on the unique index. Copies that earlier versions stored lack those keys. A webhook therefore also reads
- * the keys of its merchant's other accounts, in the statement that reads its own.
+ * <p>Each event stores its payment's id under a key of the whole provider, so that a race fails on the unique index. A
+ * payment from before the second account was configured lacks that key. An event therefore also reads the keys of its
+ * merchant's other accounts, in the statement that reads its own. A recovered copy stores those too, since its account
+ * is a guess.
  */
 final class SharedPayments {
+    private static final String PROVIDER_KEY = "*";
+
     private static final String SET_FLAGS =
             "UPDATE async_task SET payment_flags = ? WHERE id = ? AND payment_flags = ?";
 
@@ -55,47 +61,66 @@ final class SharedPayments {
         this.context = context;
     }
 
-    /** The keys that the task's payment would have at other accounts. */
+    /** The keys that the task's payment may have beyond its account; none if the provider has no other account. */
     List<String> candidates(PaymentTask task) {
-        List<String> accounts = context.otherAccounts(task.event(), !isCopy(task.fact()));
-        return accounts.isEmpty() || task.fact().ids().isEmpty()
-                ? List.of()
-                : accounts.stream()
-                        .map(account -> PaymentRows.key(account, task.fact().paymentKey()))
-                        .toList();
+        Fact fact = task.fact();
+        List<String> accounts = context.otherAccounts(task.event(), !isCopy(fact));
+        if (accounts.isEmpty() || fact.ids().isEmpty() || fact.isAdjustment()) {
+            return List.of();
+        }
+        // No account's name starts with an asterisk.
+        String provider =
+                PROVIDER_KEY + PaymentIds.family(task.event().provider()) + (fact.mode() == Mode.TEST ? "-test" : "");
+        Stream<String> ids = Stream.concat(
+                Stream.of(fact.paymentKey()),
+                fact.report().stream().map(report -> report.effect().lookupKey()));
+        return Stream.concat(
+                        ids.distinct().map(id -> PaymentRows.key(provider, id)),
+                        accounts.stream().map(account -> PaymentRows.key(account, fact.paymentKey())))
+                .toList();
     }
 
     private static boolean isCopy(Fact fact) {
         return fact.source() == Fact.Source.RECOVERED && !fact.eventId().startsWith(Fact.BY_HAND_PREFIX);
     }
 
-    /**
-     * Those of the loaded candidates that belong to the task's payment. Two payments that have both entered a movement
-     * stay apart, since their receivers have had both.
-     */
-    List<String> joinable(PaymentTask task, List<String> own, List<String> candidates) {
-        List<String> joined = new ArrayList<>();
-        for (String key : candidates) {
-            if (payments.exists(key)
-                    ? payments.intact(key)
-                            .filter(other -> isCopy(task.fact())
-                                    || other.facts().stream().anyMatch(SharedPayments::isCopy))
-                            .filter(other -> Stream.concat(own.stream(), joined.stream())
-                                    .noneMatch(known -> clashes(known, other)))
-                            .isPresent()
-                    : isCopy(task.fact())) {
-                joined.add(key);
-            }
-        }
-        return joined;
+    /** Those of the loaded candidates that the task joins or stores. Test never joins live. */
+    List<String> joinable(PaymentTask task, List<String> candidates) {
+        return candidates.stream()
+                .filter(key -> payments.exists(key)
+                        ? payments.intact(key)
+                                .filter(other -> isTest(other) == (task.fact().mode() == Mode.TEST))
+                                .isPresent()
+                        : key.startsWith(PROVIDER_KEY) || isCopy(task.fact()))
+                .toList();
     }
 
-    private boolean clashes(String key, Payment other) {
-        return payments.intact(key)
-                .map(known -> known.entries().stream()
-                        .anyMatch(entry -> other.entries().stream()
-                                .anyMatch(same -> same.key().equals(entry.key()))))
-                .orElse(true);
+    private static boolean isTest(Payment payment) {
+        List<Mode> modes = payment.facts().stream().map(Fact::mode).toList();
+        return modes.contains(Mode.TEST) && !modes.contains(Mode.LIVE);
+    }
+
+    /**
+     * Whether two accounts have entered the same movement in these records, as earlier versions did. The records stay
+     * apart, since their receivers have had both.
+     */
+    boolean clash(PaymentTask task, Collection<String> roots, Collection<String> others) {
+        return roots.stream()
+                .filter(payments::exists)
+                .anyMatch(root -> others.stream()
+                        .filter(other -> payments.exists(other) && !other.equals(root))
+                        .anyMatch(other -> entries(root)
+                                .anyMatch(entry -> entries(other).anyMatch(same -> isDouble(task, entry, same)))));
+    }
+
+    private Stream<Entry> entries(String root) {
+        return payments.intact(root).stream().flatMap(payment -> payment.entries().stream());
+    }
+
+    private static boolean isDouble(PaymentTask task, Entry one, Entry other) {
+        return one.key().equals(other.key())
+                && !one.account().equals(other.account())
+                && !task.accounts().containsAll(List.of(one.account(), other.account()));
     }
 
     /**
@@ -105,15 +130,16 @@ final class SharedPayments {
     List<PaymentTask> withScopes(Payment before, List<PaymentTask> tasks) {
         List<String> own = tasks.getFirst().accounts();
         if (Stream.concat(before.facts().stream(), tasks.stream().map(PaymentTask::fact))
-                .allMatch(fact -> own.contains(fact.account()))) {
+                        .allMatch(fact -> own.contains(fact.account()))
+                && before.members().stream().allMatch(member -> member.account().isEmpty())) {
             return tasks;
         }
         List<Use> uses = new ArrayList<>();
         for (Payment.Member member : before.members()) {
-            before.factOf(member.task().value())
-                    .ifPresent(fact -> context.routeOf(member, fact.account())
+            before.accountOf(member)
+                    .ifPresent(account -> context.routeOf(member, account)
                             .ifPresent(route -> uses.add(new Use(
-                                    fact.account(), route.name(), member.scope().equals(Payment.MAIN)))));
+                                    account, route.name(), member.scope().equals(Payment.MAIN)))));
         }
         List<PaymentTask> scoped = new ArrayList<>();
         for (PaymentTask task : tasks.stream()

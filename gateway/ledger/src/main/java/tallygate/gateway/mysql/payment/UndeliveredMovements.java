@@ -71,7 +71,8 @@ final class UndeliveredMovements {
     private static List<String> routes(Payment payment, BookingContext context) {
         String account = payment.entries().getLast().account();
         return payment.members().stream()
-                .flatMap(member -> context.routeOf(member, account).stream())
+                .flatMap(member ->
+                        context.routeOf(member, payment.accountOf(member).orElse(account)).stream())
                 .map(BookingContext.Route::name)
                 .distinct()
                 .sorted()

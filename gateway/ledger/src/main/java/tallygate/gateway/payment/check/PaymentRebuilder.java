@@ -81,8 +81,10 @@ public final class PaymentRebuilder {
     public Payment rebuild() throws Refusal {
         Map<TaskId, Member> listed = new LinkedHashMap<>();
         record.members().forEach(member -> listed.put(member.task(), member));
-        tasks.forEach(task -> listed.put(
-                task.id(), new Member(task.id(), task.scope(), task.event().route(), eventId(task))));
+        boolean isShared = tasks.stream()
+                .anyMatch(task ->
+                        !task.accounts().contains(tasks.getFirst().event().account()));
+        tasks.forEach(task -> listed.put(task.id(), Member.of(task, eventId(task), isShared)));
         List<Member> members = List.copyOf(listed.values());
         List<Fact> facts = facts(members);
         entries = evidence.entries(Balance.of(facts));

@@ -159,8 +159,9 @@ public final class BookingPlanner {
     }
 
     private void admit(PaymentTask task) {
-        var member = new Member(
-                task.id(), task.scope(), task.event().route(), task.event().id());
+        boolean isShared =
+                facts.all().stream().anyMatch(fact -> !task.accounts().contains(fact.account()));
+        var member = Member.of(task, task.event().id(), isShared);
         boolean isNew = members.putIfAbsent(task.id(), member) == null;
         facts.update(task, Payment.isRepetition(members.values(), task));
         String key = task.booking().effectKey();
@@ -655,7 +656,7 @@ public final class BookingPlanner {
         boolean isFirst = purpose == FollowUp.Purpose.DELIVER
                 && (!entry.isCorrection()
                         || entriesOf(entry.effect()).stream().noneMatch(other -> route.reachesReceiver(other.key())));
-        var member = new Member(newIds.get(), route.scope, route.settings.name(), "");
+        var member = new Member(newIds.get(), route.scope, route.settings.name(), "", "");
         followUps.add(new FollowUp(
                 member.task(),
                 purpose,
