@@ -78,6 +78,10 @@ public record EventFacts(PaymentInfo info) {
         return info.with(PaymentFlag.TEST, true);
     }
 
+    public PaymentInfo withoutTotal() {
+        return info.with(PaymentFlag.RUNNING_TOTAL, false);
+    }
+
     public PaymentInfo withRecovered(boolean isRecovered) {
         return info.with(PaymentFlag.RECONSTRUCTED, isRecovered);
     }

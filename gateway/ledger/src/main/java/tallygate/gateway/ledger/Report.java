@@ -59,6 +59,10 @@ public record Report(
                 effect, Optional.of(entered.absolute()), basis, reverses, uncapturedMinor, true, deliveredOrder);
     }
 
+    public Report withoutAmount() {
+        return new Report(effect, Optional.empty(), basis, reverses, uncapturedMinor, isFinal, deliveredOrder);
+    }
+
     public Report with(Basis other) {
         return new Report(effect, amount, other, reverses, uncapturedMinor, isFinal, deliveredOrder);
     }

@@ -93,7 +93,11 @@ final class FactReader {
     }
 
     private Basis basis() {
-        return switch (info.event().basis()) {
+        boolean isOwnAmount = info.event().basis() == PaymentFacts.Basis.RUNNING_TOTAL
+                && queried.filter(read ->
+                                read.amountMinor().isPresent() && read.facts().basis() == PaymentFacts.Basis.INCREMENT)
+                        .isPresent();
+        return switch (isOwnAmount ? PaymentFacts.Basis.INCREMENT : info.event().basis()) {
             case INCREMENT -> Basis.INCREMENT;
             case RUNNING_TOTAL -> Basis.RUNNING_TOTAL;
             case LATEST_STATE -> Basis.LATEST_STATE;

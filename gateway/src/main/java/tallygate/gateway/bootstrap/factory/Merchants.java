@@ -15,14 +15,10 @@ final class Merchants {
                 && EndpointFactory.isTest(own) == EndpointFactory.isTest(other);
     }
 
-    /** PayPal's IPN may name a merchant by its e-mail address, so different ids prove nothing there. */
     static boolean mayShareMerchant(EndpointConfig own, EndpointConfig other) {
         List<String> ours = ConfiguredAccounts.setting(own, "merchant-id");
         List<String> theirs = ConfiguredAccounts.setting(other, "merchant-id");
         return areOfOneProvider(own, other)
-                && (own.provider().startsWith("paypal")
-                        || ours.isEmpty()
-                        || theirs.isEmpty()
-                        || !Collections.disjoint(ours, theirs));
+                && (ours.isEmpty() || theirs.isEmpty() || !Collections.disjoint(ours, theirs));
     }
 }

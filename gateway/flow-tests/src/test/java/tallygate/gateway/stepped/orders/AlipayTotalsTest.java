@@ -64,7 +64,7 @@ class AlipayTotalsTest {
         assertThat(shop.booked()).isEqualTo(Map.of(ORDER, -2000L));
         refund(500, before + 2500);
         shop.gateway.execute("UPDATE payment SET state = 'x' WHERE state IS NOT NULL");
-        var rebuilt = shop.gateway.command("ledger", "rebuild", "pay:42000payORDER1", "--apply", "--reason", "damaged");
+        var rebuilt = shop.gateway.command("ledger", "rebuild", "pay:42000payORDER1", "--reason", "damaged");
         shop.gateway.advance(ofMinutes(2));
 
         assertThat(rebuilt.exit()).as(rebuilt.out() + rebuilt.err()).isZero();

@@ -6,9 +6,11 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
@@ -18,8 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.StubReceiver;
+import tallygate.gateway.stepped.movein.PayPal;
+import tallygate.gateway.stepped.movein.Provider;
 import tallygate.imitation.StripeEvents;
 
 /** One merchant's webhooks reach the endpoints {@code old} and {@code new}, which name no common account. */
@@ -130,7 +135,7 @@ class TwoEndpointsTest {
                                 endpoint,
                                 json,
                                 SteppedGateway.SECRET);
-                    } catch (java.security.GeneralSecurityException e) {
+                    } catch (GeneralSecurityException e) {
                         throw new IllegalStateException(e);
                     }
                 });
@@ -184,7 +189,7 @@ class TwoEndpointsTest {
         start(STRIPE + "orders", STRIPE + "other");
         send(payment("A", 5000), "old", "new");
         gateway.execute("UPDATE payment SET state = 'x' WHERE state IS NOT NULL");
-        var rebuilt = gateway.command("ledger", "rebuild", "old:pi_A", "--apply", "--reason", "damaged");
+        var rebuilt = gateway.command("ledger", "rebuild", "old:pi_A", "--reason", "damaged");
         assertThat(rebuilt.exit()).as(rebuilt.out() + rebuilt.err()).isZero();
         send(refund("re_1", 1000), "new", "old");
         assertBooked(4000, true);
@@ -260,23 +265,39 @@ class TwoEndpointsTest {
     }
 
     @Test
-    void twoIpnEndpointsBookOnceHoweverTheyNameTheMerchant() throws Exception {
-        String ipn = "provider: paypal-ipn, api-url: RECEIVER/api, environment: live, route: orders, merchant-id: ";
-        start(ipn + "M1", ipn + "shop@example.com");
+    void payPalAndItsIpnBookOnce() throws Exception {
+        var paypal = new PayPal();
+        var keys = new TreeMap<>(paypal.keys());
+        keys.keySet().removeIf(key -> key.startsWith("client-"));
+        start(
+                "provider: paypal-ipn, api-url: RECEIVER/api, merchant-id: 645WT4RL28AL2, environment: live, route:"
+                        + " orders",
+                "provider: paypal, environment: live, route: orders, "
+                        + PlainJson.MAPPER.writeValueAsString(keys).replaceAll("[{}]", ""));
         gateway.receiver().respond("/api", _ -> new StubReceiver.Reply(200, Map.of(), "VERIFIED"));
+        var order = new Provider.Order(1, "A", 5000, gateway.now());
 
-        for (String fields : List.of(
-                "txn_id=T1&payment_status=Completed&mc_gross=50.00",
-                "txn_id=R1&parent_txn_id=T1&payment_status=Refunded&mc_gross=-10.00")) {
-            for (String endpoint : List.of("old", "new")) {
-                String body = fields + "&receiver_id=M1&receiver_email=shop%40example.com&mc_currency=USD&invoice=A";
-                gateway.webhook("/callbacks/" + endpoint, FORM, body.getBytes(UTF_8));
-                gateway.advance(ofSeconds(10));
-            }
-        }
+        String capture = send(paypal.pay(order, gateway.now()).getLast());
+        sendIpn("payment_status=Completed&mc_gross=50.00&txn_id=" + capture);
+        String refund = send(paypal.refund(order, 1000, gateway.now()).getLast());
+        sendIpn("payment_status=Refunded&mc_gross=-10.00&txn_id=%s&parent_txn_id=%s".formatted(refund, capture));
 
         assertBooked(4000, false);
         assertThat(gateway.column("SELECT source FROM async_task WHERE amount_minor = 1000"))
                 .containsOnly("old", "new");
+    }
+
+    /** Returns the id of the capture or refund. */
+    private String send(Provider.Webhook webhook) throws Exception {
+        gateway.webhook("/callbacks/new", webhook.headers(), webhook.body().getBytes(UTF_8));
+        return PlainJson.MAPPER.readTree(webhook.body()).at("/resource/id").asText();
+    }
+
+    private void sendIpn(String fields) {
+        gateway.webhook(
+                "/callbacks/old",
+                FORM,
+                (fields + "&receiver_id=645WT4RL28AL2&mc_currency=USD&custom=A").getBytes(UTF_8));
+        gateway.advance(ofSeconds(10));
     }
 }

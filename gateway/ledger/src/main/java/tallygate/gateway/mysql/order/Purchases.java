@@ -1,7 +1,6 @@
 package tallygate.gateway.mysql.order;
 
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,9 +25,6 @@ public final class Purchases {
          WHERE e.order_id = ? AND e.is_test <= ? AND e.delta_minor <> 0
          ORDER BY e.occurred_at, e.corrects IS NOT NULL, e.effect_key
         """;
-
-    /** No subscription bills more often than daily. */
-    public static final Duration RENEWAL = Duration.ofHours(20);
 
     private record Line(
             String account, EffectKey effect, String payment, Money amount, Instant time, long task, boolean mayRecur) {
@@ -71,7 +67,7 @@ public final class Purchases {
                         first.time(),
                         first.amount().withMinor(sum(collected)),
                         Math.max(0, sum(lines)));
-                if (!isRenewal(session, purchase, collected, purchases)) {
+                if (!isRenewal(session, purchase, collected)) {
                     purchases.add(purchase);
                 }
             }
@@ -83,14 +79,8 @@ public final class Purchases {
         return purchases;
     }
 
-    /** Some providers do not say which payments recur, so the same amount on a later day may be a renewal too. */
-    private static boolean isRenewal(JdbcSession session, Purchase purchase, List<Line> lines, List<Purchase> earlier)
-            throws SQLException {
+    private static boolean isRenewal(JdbcSession session, Purchase purchase, List<Line> lines) throws SQLException {
         return lines.stream().anyMatch(Line::mayRecur)
-                || earlier.stream()
-                        .anyMatch(other -> other.account().equals(purchase.account())
-                                && other.paid().equals(purchase.paid())
-                                && other.time().plus(RENEWAL).isBefore(purchase.time()))
                 || MySqlLedgerStore.intactPayments(session, purchase.account(), List.of(purchase.id())).stream()
                         .flatMap(payment -> payment.facts().stream())
                         .anyMatch(fact -> Subscriptions.isRecurring(fact.keys()));

@@ -237,6 +237,7 @@ public final class PaymentRebuilder {
                 .filter(fact -> gone.contains(fact.eventId()))
                 .toList());
         tasks.forEach(task -> facts.update(task, Payment.isRepetition(members, task)));
+        facts.doubtTotals(tasks);
         // A move overwrites the order on a task, and then only the record knows which one the provider named.
         for (Fact recorded : record.facts()) {
             if (tasks.stream()

@@ -13,8 +13,8 @@ import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
-import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.payment.PaymentStore;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.plan.LedgerFindings;
@@ -184,21 +184,15 @@ public final class DeliveryPreparer {
 
     private void reportUnknownAmount(LeasedTask task) {
         TaskId id = task.lease().id();
-        Sentence detail = Sentence.of("outcome.detail.amount-unknown");
+        DiscrepancyFinding finding =
+                LedgerFindings.amountUnknown(task.source(), EffectKey.parse(EffectKeys.effect(task.effectKey())));
         log.warn("task={} account={} delivered without an effect: its amount is unknown", id, task.source());
-        discrepancies.open(DiscrepancyFinding.of(
-                        DiscrepancyKind.AMOUNT_UNKNOWN.code(),
-                        task.source(),
-                        EffectKeys.effect(task.effectKey()),
-                        "delivery",
-                        detail)
-                .about(id.value(), task.bizId())
-                .withTheirs(OptionalLong.empty(), task.currency()));
+        discrepancies.open(finding.about(id.value(), task.bizId()).withTheirs(OptionalLong.empty(), task.currency()));
         alerts.raise(new Alert(
                 AlertKind.DISCREPANCIES_OPEN,
                 "reconcile",
                 Alert.Severity.WARNING,
-                detail.english(),
+                finding.sentence().english(),
                 Map.of("account", task.source(), "task", id.toString())));
     }
 

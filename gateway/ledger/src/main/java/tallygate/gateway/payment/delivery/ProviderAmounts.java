@@ -15,6 +15,7 @@ import tallygate.callback.Sentence;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.EventDraft;
+import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Subscriptions;
 import tallygate.gateway.provider.ProviderClient;
 import tallygate.gateway.provider.ProviderClient.Reply;
@@ -58,15 +59,35 @@ public final class ProviderAmounts {
 
     Lookup query(LeasedTask task, String transactionId) throws InterruptedException {
         Optional<StateQuery> query = providers.apply(task.endpoint()).flatMap(BoundProvider::stateQuery);
-        if (query.isEmpty() || task.amountMinor().isPresent()) {
+        if (query.isEmpty()) {
             return Lookup.NOTHING;
         }
         var subject = StateQuery.Subject.of(transactionId, task.bizId());
+        if (task.amountMinor().isPresent()) {
+            return queryRefund(task, query.get(), subject);
+        }
         return lookup(
                 task,
                 "amount of " + task.bizType(),
                 tools -> query.get().ask(subject, tools),
                 events -> match(task, transactionId, events));
+    }
+
+    /** Asks for a refund's own amount, if its event states only a total that the ledger cannot count from. */
+    private Lookup queryRefund(LeasedTask task, StateQuery query, StateQuery.Subject subject)
+            throws InterruptedException {
+        EffectKey effect = EffectKey.parse(EffectKeys.effect(task.effectKey()));
+        if (!effect.is(EffectKind.REFUNDED) || task.payment().event().basis() != PaymentFacts.Basis.RUNNING_TOTAL) {
+            return Lookup.NOTHING;
+        }
+        return lookup(
+                task,
+                "amount of refund",
+                tools -> query.queryRefund(subject, effect.localReference(), tools),
+                events -> events.stream()
+                        .filter(event -> event.amountMinor().isPresent()
+                                && event.effect().map(PaymentEvent.Effect::key).equals(Optional.of(effect.toString())))
+                        .findFirst());
     }
 
     /** Finds the order of the task's payment. The resulting event names nothing else but its subscription. */

@@ -95,6 +95,7 @@ public final class BookingPlanner {
         before.members().forEach(member -> members.put(member.task(), member));
         answered.carriers().forEach(carrier -> carriersOf(carrier.scope()).put(carrier.key(), carrier));
         this.tasks.forEach(this::admit);
+        facts.doubtTotals(this.tasks);
         if (members.size() > TASKS_MAX) {
             throw new IllegalArgumentException("more than " + TASKS_MAX + " tasks belong to one payment");
         }
@@ -222,6 +223,8 @@ public final class BookingPlanner {
             }
         }
         return hasWaitingReversal()
+                || balanceBefore.positions().stream()
+                        .anyMatch(old -> old.lacksAmount() && old.report().basis() == Basis.RUNNING_TOTAL)
                 || before.facts().stream().anyMatch(old -> old.source() == Fact.Source.OPERATOR)
                 || tasks.stream().anyMatch(task -> task.progress().suspicion() != Suspicion.NONE)
                 || tasks.stream().anyMatch(this::mayReplaceHeldCopy)
@@ -284,9 +287,16 @@ public final class BookingPlanner {
                         .toList());
     }
 
-    /** The findings that no longer hold: conflicts that are gone, and reports about a void that is undone. */
+    /** The findings that no longer hold: conflicts that are gone, amounts that are known by now, and reports about a void that is undone. */
     private List<DiscrepancyFinding> settled() {
         List<DiscrepancyFinding> settled = missingFrom(balance, balanceBefore);
+        for (Position old : balanceBefore.positions()) {
+            if (old.lacksAmount() && standing.containsKey(old.effect())) {
+                carriers.keySet()
+                        .forEach(scope -> settled.add(
+                                LedgerFindings.amountUnknown(old.source().account() + scope, old.effect())));
+            }
+        }
         for (Fact old : before.facts()) {
             if (old.isVoided()
                     && balance.admits(old.eventId())

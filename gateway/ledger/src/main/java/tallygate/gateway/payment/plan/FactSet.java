@@ -3,6 +3,7 @@ package tallygate.gateway.payment.plan;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -124,6 +125,58 @@ public final class FactSet {
                 .allMatch(payment -> payment.mode() == PaymentFacts.Mode.TEST
                         && payment.admission().state() != State.ADMITTED);
         return isExcluded && !payments.isEmpty() ? payments.getFirst().eventId() : "";
+    }
+
+    /**
+     * Counts Alipay's refund totals only from a known start: the payment, or another total. Example: the shop refunded
+     * 30.00 before the opening and 20.00 now, and is notified of 50.00. That event gets no amount, so its carrier asks
+     * Alipay for the refund's own. If the payment's webhook is merely late, the total counts once that has come.
+     *
+     * <p>Other providers cannot be asked, and neither do routes without envelopes ask. There the total is booked and
+     * reported.
+     */
+    public void doubtTotals(List<PaymentTask> tasks) {
+        Map<String, Report> totals = new HashMap<>();
+        for (PaymentTask task : tasks) {
+            if (task.event().provider().equals("alipay") && mayAskForAmount(task)) {
+                task.fact()
+                        .report()
+                        .filter(FactSet::isTotal)
+                        .ifPresent(total -> totals.put(task.event().id(), total));
+            }
+        }
+        if (totals.isEmpty()) {
+            return;
+        }
+        stored.stream()
+                .filter(fact -> fact.report().flatMap(Report::amount).isPresent())
+                .map(Fact::eventId)
+                .forEach(totals::remove);
+        totals.keySet()
+                .removeIf(event -> find(event)
+                        .flatMap(Fact::report)
+                        .filter(own -> own.basis() == Report.Basis.RUNNING_TOTAL)
+                        .isEmpty());
+        boolean hasStart = facts.values().stream()
+                .filter(fact -> fact.admission().state() == State.ADMITTED && !totals.containsKey(fact.eventId()))
+                .anyMatch(fact -> fact.report()
+                        .filter(report -> isTotal(report) || (report.effect().collects() && !fact.isOpening()))
+                        .isPresent());
+        totals.forEach((event, total) -> put(find(event).orElseThrow().with(hasStart ? total : total.withoutAmount())));
+    }
+
+    private static boolean mayAskForAmount(PaymentTask task) {
+        PaymentInfo info = task.info();
+        return !task.fact().isOpening()
+                && !info.event().isFollowUp()
+                && !info.booking().isFromEarlierVersion()
+                && !info.booking().hasFinalAmount()
+                && !info.route().isIgnored()
+                && !info.route().forwardsOriginal();
+    }
+
+    private static boolean isTotal(Report report) {
+        return report.basis() == Report.Basis.RUNNING_TOTAL && report.amount().isPresent();
     }
 
     /** Applies what operators have recorded on the tasks. A void also covers the events that have arrived since. */

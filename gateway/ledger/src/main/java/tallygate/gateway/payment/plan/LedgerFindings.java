@@ -96,6 +96,16 @@ public final class LedgerFindings {
         return amount(fact).map(money -> OptionalLong.of(money.minor())).orElse(OptionalLong.empty());
     }
 
+    /** @param source the account, with the route if that is an additional one */
+    public static DiscrepancyFinding amountUnknown(String source, EffectKey effect) {
+        return DiscrepancyFinding.of(
+                DiscrepancyKind.AMOUNT_UNKNOWN.code(),
+                source,
+                effect.toString(),
+                "delivery",
+                Sentence.of("outcome.detail.amount-unknown"));
+    }
+
     static DiscrepancyFinding unbooked(PaymentTask task, String order) {
         PaymentTask.Event event = task.event();
         return about(

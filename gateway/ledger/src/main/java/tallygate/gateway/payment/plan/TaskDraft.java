@@ -165,6 +165,10 @@ final class TaskDraft {
         } else if (!info.booking().isFromEarlierVersion() && !hasNewKey()) {
             return;
         }
+        // The provider's API has replaced a total with the refund's own amount.
+        if (fact.report().map(Report::basis).equals(Optional.of(Report.Basis.INCREMENT))) {
+            info = info.event().withoutTotal();
+        }
         if (entry.amount().minor() == 0
                 && fact.report().map(Report::basis).equals(Optional.of(Report.Basis.WHOLE_PAYMENT))) {
             info = info.booking().asAlreadyCounted();

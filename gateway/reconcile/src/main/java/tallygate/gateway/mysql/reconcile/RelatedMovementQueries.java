@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
-import tallygate.gateway.mysql.order.Purchases;
 import tallygate.gateway.reconcile.RelatedMovements;
 import tallygate.gateway.reconcile.StoredStatementRow;
 import tallygate.gateway.reconcile.statement.RefundState;
@@ -38,6 +37,9 @@ import tallygate.gateway.reconcile.statement.StatementRow;
  * </pre>
  */
 final class RelatedMovementQueries {
+    /** No subscription bills more often than daily. */
+    private static final Duration RENEWAL = Duration.ofHours(20);
+
     private record Payment(String transaction, String original, Instant time, long amount, String currency) {
         /** Partial captures share the id of their authorisation. */
         String id() {
@@ -195,7 +197,7 @@ final class RelatedMovementQueries {
                 .filter(payment -> !row.details().isRecurring()
                         || Duration.between(payment.time(), row.occurredAt())
                                         .abs()
-                                        .compareTo(Purchases.RENEWAL)
+                                        .compareTo(RENEWAL)
                                 < 0)
                 .sorted(Comparator.comparing(Payment::time).thenComparing(Payment::id))
                 .toList();

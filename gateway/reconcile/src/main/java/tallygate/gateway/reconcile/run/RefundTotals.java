@@ -42,7 +42,12 @@ final class RefundTotals {
         List<StatementRow> included = new ArrayList<>();
         for (StatementRow row : rows.stream()
                 .filter(one -> isUnexplained(one, byEffect))
-                .sorted(Comparator.comparing(StatementRow::occurredAt))
+                // Within a second, the bill's order says nothing. The notified refund has the total, so it came last.
+                .sorted(Comparator.comparing(StatementRow::occurredAt)
+                        .thenComparing(one -> one.ids()
+                                .firstIn(byEffect)
+                                .filter(own -> own.amountMinor().orElse(-1) != 0)
+                                .isPresent()))
                 .toList()) {
             Optional<LocalPayment> own = row.ids().firstIn(byEffect);
             if (own.isEmpty() || own.get().amountMinor().orElse(-1) == 0) {
