@@ -47,7 +47,7 @@ class AdviceFlowTest {
             """);
         restartWithoutApprovals(Files.readString(gateway.configFile()));
         day = LocalDate.ofInstant(gateway.now(), ZoneOffset.UTC).plusDays(2);
-        gateway.skip(Duration.ofDays(4));
+        gateway.assumeSwitched().skip(Duration.ofDays(4));
     }
 
     private void restartWithoutApprovals(String written) throws Exception {

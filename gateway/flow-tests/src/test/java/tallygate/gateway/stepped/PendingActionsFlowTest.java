@@ -57,6 +57,7 @@ class PendingActionsFlowTest {
     void start(@TempDir Path folder) throws Exception {
         gateway = new SteppedGateway(folder, CONFIG);
         restartWithoutApprovals(CONFIG + STATEMENTS);
+        gateway.assumeSwitched();
     }
 
     private void restartWithoutApprovals(String config) throws Exception {

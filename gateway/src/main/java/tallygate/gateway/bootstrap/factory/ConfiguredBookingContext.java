@@ -28,7 +28,7 @@ public final class ConfiguredBookingContext implements BookingContext {
     private final Function<String, Optional<BoundProvider>> providers;
     private volatile Neighbours neighbours = new Neighbours(List.of(), Map.of());
 
-    /** By endpoint, the other accounts of the same merchant. Every webhook needs them, so they are kept. */
+    /** By endpoint and account, the other accounts of the same merchant. Every webhook needs them, so they are kept. */
     private record Neighbours(List<EndpointConfig> endpoints, Map<String, List<String>> accounts) {}
 
     /** @param providers by endpoint name */
@@ -68,7 +68,7 @@ public final class ConfiguredBookingContext implements BookingContext {
         }
         List<EndpointConfig> all = config.get().endpoints();
         if (!ofSameMerchant) {
-            return otherAccounts(all, event.endpoint(), Merchants::areOfOneProvider);
+            return otherAccounts(all, event, Merchants::areOfOneProvider);
         }
         Neighbours known = neighbours;
         if (known.endpoints() != all) {
@@ -76,13 +76,17 @@ public final class ConfiguredBookingContext implements BookingContext {
             neighbours = known;
         }
         return known.accounts()
-                .computeIfAbsent(event.endpoint(), name -> otherAccounts(all, name, Merchants::mayShareMerchant));
+                .computeIfAbsent(
+                        event.endpoint() + " " + event.account(),
+                        _ -> otherAccounts(all, event, Merchants::mayShareMerchant));
     }
 
     private static List<String> otherAccounts(
-            List<EndpointConfig> all, String endpoint, BiPredicate<EndpointConfig, EndpointConfig> isRelated) {
+            List<EndpointConfig> all, PaymentTask.Event event, BiPredicate<EndpointConfig, EndpointConfig> isRelated) {
         return all.stream()
-                .filter(own -> own.name().equals(endpoint))
+                .filter(own -> own.name().equals(event.endpoint()))
+                .filter(own ->
+                        own.account().equals(event.account()) || own.formerly().contains(event.account()))
                 .flatMap(own -> all.stream().filter(other -> isRelated.test(own, other)))
                 .map(EndpointConfig::account)
                 .distinct()

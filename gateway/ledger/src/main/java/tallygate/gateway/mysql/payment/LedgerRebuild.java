@@ -107,13 +107,23 @@ public final class LedgerRebuild {
             for (PaymentTask task : taskRows.read(candidates)) {
                 if (record.taskIds().contains(task.id())
                         || !Collections.disjoint(keys, PaymentRows.keys(task))
-                        || correctsOwnEffect(task)) {
+                        || correctsOwnEffect(task)
+                        || hasJoined(task)) {
                     keys.addAll(PaymentRows.keys(task));
                     tasks.put(task.id(), task);
                 }
             }
         }
         return record;
+    }
+
+    /** Another account's keys for the payment point to its row. */
+    private boolean hasJoined(PaymentTask task) throws SQLException {
+        if (task.accounts().contains(EffectKeys.scope(ledger.key()))) {
+            return false;
+        }
+        records.loadKeysOf(List.of(task));
+        return PaymentRows.keys(task).stream().map(records::root).anyMatch(ledger.key()::equals);
     }
 
     /** The correction of a movement that names no payment has no id but its effect key. */
