@@ -36,7 +36,7 @@ class OrderListFlowTest {
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {
         gateway = new SteppedGateway(folder, CONFIG);
-        gateway.runUntilIdle();
+        gateway.assumeSwitched();
         first = LocalDate.ofInstant(gateway.now(), ZoneOffset.UTC).plusDays(5);
         gateway.skip(Duration.ofDays(10));
     }

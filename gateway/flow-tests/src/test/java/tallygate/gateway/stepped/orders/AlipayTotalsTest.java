@@ -35,9 +35,7 @@ class AlipayTotalsTest {
     }
 
     private void removeApiKeys() throws Exception {
-        shop.gateway.reload(shop.config("route: orders", "")
-                .replaceAll("(app-private-key|api-url): \"[^\"]*\", ", "")
-                .replaceAll(", app-private-key: \"[^\"]*\"", ""));
+        shop.gateway.reload(shop.config("route: orders", "").replaceFirst("app-private-key: '[^']*', ", ""));
     }
 
     private void refund(long own, long total) {

@@ -162,7 +162,8 @@ final class ReportingShop implements AutoCloseable {
     @Override
     public void close() throws IOException, SQLException {
         try (var closing = gateway) {
-            assertThat(closing.command("ledger", "verify").exit()).isZero();
+            var verified = closing.command("ledger", "verify");
+            assertThat(verified.exit()).as(verified.out()).isZero();
         }
     }
 }

@@ -133,7 +133,7 @@ class SharedPaymentTest {
     void aCopyOfAnEarlierVersionCountsOnceAndAVoidReachesBothReceivers() throws Exception {
         open("wechatpay-v3", "route: orders", "route: other");
         recover();
-        gateway.execute("DELETE FROM payment WHERE payment_key LIKE 'web:%'");
+        gateway.execute("DELETE FROM payment WHERE payment_key LIKE 'web:%' OR payment_key LIKE '*%'");
         notifyPayment();
         assertThat(gateway.ledger()).isEqualTo(Map.of(ORDER, 7000L));
 
@@ -147,9 +147,10 @@ class SharedPaymentTest {
     void verifyNamesAPairThatAnEarlierVersionHasBookedUntilTheCopyIsVoided() throws Exception {
         open("wechatpay-v3", "route: orders", "route: orders");
         recover();
-        gateway.execute("DELETE FROM payment WHERE payment_key LIKE 'web:%'");
+        gateway.execute("DELETE FROM payment WHERE payment_key LIKE 'web:%' OR payment_key LIKE '*%'");
         gateway.execute("UPDATE payment SET payment_key = CONCAT('hidden ', payment_key)");
         notifyPayment();
+        gateway.execute("DELETE FROM payment WHERE payment_key LIKE '*%'");
         gateway.execute("UPDATE payment SET payment_key = REPLACE(payment_key, 'hidden ', '')");
         assertThat(shop.booked()).isEqualTo(Map.of(ORDER, 14000L));
 
