@@ -17,6 +17,7 @@ endpoints:
   - name: shop-stripe                          # register https://YOUR-HOST/callbacks/shop-stripe
     provider: stripe
     secrets: ["${file:/run/secrets/stripe-secret}"]
+    environment: test                          # delivers the trial's sample payments; remove it for real ones
     route: orders
 
 routes:

@@ -21,7 +21,7 @@ final class CredentialReader {
         this.section = section;
     }
 
-    EndpointCredentials read() {
+    EndpointCredentials read(Mode mode) {
         Map<String, Credential> values = new LinkedHashMap<>();
         Map<String, Origin> origins = new LinkedHashMap<>();
         EndpointConfig.GROUP.names().stream()
@@ -31,6 +31,9 @@ final class CredentialReader {
             origins.put(key, member.keyOrigin());
             credential(Paths.member(section.path(), key), member).ifPresent(value -> values.put(key, value));
         });
+        if (mode == Mode.PRODUCTION) {
+            values.putIfAbsent("environment", new Credential.Text(new Secret("live"), Origin.NOWHERE));
+        }
         return new EndpointCredentials(section.path(), section.origin(), origins, values);
     }
 

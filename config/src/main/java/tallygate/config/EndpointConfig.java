@@ -29,6 +29,7 @@ import tallygate.config.value.UnfitException;
  * @param clientNames empty if no client certificate is required
  * @param replayWindow overrides the provider's timestamp tolerance
  * @param bodyBytesMax lowers the listener's body limit
+ * @param isProduction the gateway's {@code mode} is production
  */
 public record EndpointConfig(
         String name,
@@ -43,7 +44,8 @@ public record EndpointConfig(
         List<Cidr> allowFrom,
         List<String> clientNames,
         Optional<Duration> replayWindow,
-        Optional<Size> bodyBytesMax) {
+        Optional<Size> bodyBytesMax,
+        boolean isProduction) {
     private static final Key<String> NAME = Key.of("endpoint.name", Kinds.name());
     private static final Key<String> PROVIDER = Key.of("endpoint.provider", Kinds.name());
     private static final Key<String> ACCOUNT = Key.optional("endpoint.account", Kinds.name());
@@ -107,7 +109,7 @@ public record EndpointConfig(
         }
     }
 
-    static Optional<EndpointConfig> from(Section section) {
+    static Optional<EndpointConfig> from(Section section, Mode mode) {
         Optional<String> name = section.required(NAME);
         Optional<String> provider = section.required(PROVIDER);
         Optional<String> route = section.required(ROUTE);
@@ -116,7 +118,7 @@ public record EndpointConfig(
         List<String> formerly = section.value(FORMERLY);
         Optional<Temporal> opened = section.optional(OPENED);
         Optional<String> path = section.optional(PATH);
-        EndpointCredentials credentials = new CredentialReader(section).read();
+        EndpointCredentials credentials = new CredentialReader(section).read(mode);
         List<Cidr> allowFrom = section.value(ALLOW_FROM);
         List<String> clientNames = section.value(CLIENT_NAMES);
         Optional<Duration> replayWindow = section.optional(REPLAY_WINDOW);
@@ -137,7 +139,8 @@ public record EndpointConfig(
                 allowFrom,
                 clientNames,
                 replayWindow,
-                bodyBytesMax));
+                bodyBytesMax,
+                mode == Mode.PRODUCTION));
     }
 
     public boolean feeds(String routeName) {

@@ -157,7 +157,7 @@ public record GatewayConfig(
         DatabaseConfig database = section.one("database", DatabaseConfig::from);
         Path dataDir = section.value(DATA_DIR);
         Mode mode = section.optional(MODE, () -> database.isEmbedded() ? Mode.DEVELOPMENT : Mode.PRODUCTION);
-        List<EndpointConfig> endpoints = section.list("endpoints", EndpointConfig::from);
+        List<EndpointConfig> endpoints = section.list("endpoints", endpoint -> EndpointConfig.from(endpoint, mode));
         SagasConfig sagas = section.one("sagas", SagasConfig::from);
         Map<String, RouteConfig> routes = section.map("routes", (name, route) -> RouteConfig.from(name, route, sagas));
         WorkConfig work = section.one("work", keys -> WorkConfig.from(keys, routes.values()));

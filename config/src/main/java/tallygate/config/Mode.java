@@ -2,8 +2,8 @@ package tallygate.config;
 
 /** How strict the gateway is with settings that can lose data. */
 public enum Mode {
-    /** Unsafe database settings prevent startup. */
+    /** Unsafe database settings and missing booking settings prevent startup, and endpoints are live by default. */
     PRODUCTION,
-    /** Unsafe database settings only cause a warning. */
+    /** Both only cause a warning. */
     DEVELOPMENT
 }

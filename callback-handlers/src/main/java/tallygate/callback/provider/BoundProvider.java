@@ -92,11 +92,6 @@ public interface BoundProvider {
         return Set.of();
     }
 
-    /** Settings that are valid but keep payments from being booked, for {@code check-config}. */
-    default List<String> warnings() {
-        return List.of();
-    }
-
     /** The keys this endpoint holds, for expiry alerts and each key's share of traffic. */
     default List<HeldKey> keys() {
         return List.of();

@@ -1,92 +1,132 @@
 package tallygate.callback.provider.catalog;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.ResourceBundle;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.Problem;
 import tallygate.callback.provider.ProviderDefinition;
 
-/** Validates the endpoint settings that booking depends on, such as {@code capture}, and warns if they are unset. */
+/**
+ * The settings of built-in providers without which money is booked wrongly or not at all, such as Adyen's {@code
+ * capture}. No value suits every shop, so production requires them. The value {@code none} declines one.
+ */
 public final class BookingSettings {
+    public static final String DECLINED = "none";
+
     private static final String BUNDLE = "tallygate.messages.unset";
-    private static final ResourceBundle WARNINGS = ResourceBundle.getBundle(BUNDLE, Locale.ENGLISH);
+
+    /** @param expected describes {@code pattern} in the error message */
+    private record Format(String key, String pattern, String expected) {}
+
+    private static final List<Format> FORMATS = List.of(
+            new Format("capture", "automatic|manual|mixed", "automatic, manual or mixed"),
+            new Format("trust-unsigned-fields", "true|false", "true or false"),
+            new Format("pre-authorize", "true|false", "true or false"),
+            new Format("merchant-email", "[^@\\s]+@[^@\\s]+", "an email address"),
+            new Format("book-recaptures", "true|false", "true or false"),
+            new Format("book-payment-links", "true|false", "true or false"),
+            new Format("currency", "[A-Z]{3}", "an ISO 4217 code such as USD"));
 
     /**
-     * An endpoint setting that several providers share.
-     *
-     * @param expected describes {@code pattern} in the error message
+     * @param example a value, or a placeholder in capitals
+     * @param reason the key of the message that says what goes wrong without the setting
+     * @param applies tests the names of the endpoint's other keys
      */
-    private record Setting(String key, String pattern, String expected) {}
+    public record Required(String key, String example, String reason, Predicate<Set<String>> applies) {
+        private Required(String key, String example, String reason) {
+            this(key, example, reason, _ -> true);
+        }
 
-    private static final List<Setting> ALL = List.of(
-            new Setting("capture", "automatic|manual|mixed", "automatic, manual or mixed"),
-            new Setting("trust-unsigned-fields", "true|false", "true or false"),
-            new Setting("pre-authorize", "true|false", "true or false"),
-            new Setting("merchant-email", "[^@\\s]+@[^@\\s]+", "an email address"),
-            new Setting("book-recaptures", "true|false", "true or false"),
-            new Setting("book-payment-links", "true|false", "true or false"),
-            new Setting("currency", "[A-Z]{3}", "an ISO 4217 code such as USD"));
+        private Required when(Predicate<Set<String>> condition) {
+            return new Required(key, example, reason, condition);
+        }
 
-    /** An optional key without which one provider's events are booked wrongly or not at all. */
-    private record NeededKey(String provider, List<String> anyOf, String message) {}
+        public String why(Locale locale) {
+            return ResourceBundle.getBundle(BUNDLE, locale).getString(reason);
+        }
 
-    private static final List<NeededKey> NEEDED = List.of(
-            new NeededKey("gocardless", List.of("access-token"), "gocardless.access-token"),
-            new NeededKey("revolut", List.of("api-key"), "revolut.api-key"),
-            new NeededKey("mercadopago", List.of("access-token"), "mercadopago.access-token"),
-            new NeededKey("google-play", List.of("service-account-key"), "google-play.service-account-key"),
-            new NeededKey("google-play", List.of("certificate-download"), "google-play.certificate-download"),
-            new NeededKey("authorizenet", List.of("api-login-id"), "authorizenet.api-login-id"),
-            new NeededKey("payu-india", List.of("confirm-refunds"), "payu-india.confirm-refunds"),
-            new NeededKey("paypal-ipn", List.of("merchant-id"), "paypal-ipn.merchant-id"),
-            new NeededKey("allinpay", List.of("merchant-id"), "shared-key"),
-            new NeededKey("huifu", List.of("merchant-id"), "shared-key"),
-            new NeededKey("lakala", List.of("merchant-id"), "shared-key"),
-            new NeededKey("epay", List.of("merchant-id"), "shared-key"),
-            new NeededKey("alipay", List.of("app-id", "merchant-id"), "alipay.app-id"));
+        /** Follows the key's name, and gives the line to add. */
+        public String advice(Locale locale) {
+            return ResourceBundle.getBundle(BUNDLE, locale)
+                    .getString("required")
+                    .formatted(key, example, why(locale));
+        }
+    }
+
+    private static final Required MERCHANT = new Required("merchant-id", "YOUR-ID", "shared-key");
+    private static final Required TRUST = new Required("trust-unsigned-fields", "true", "unsigned");
+    private static final Required CURRENCY = new Required("currency", "CODE", "currency");
 
     private BookingSettings() {}
 
-    /** @return the warnings */
-    static List<String> check(ProviderDefinition definition, Credentials credentials, List<Problem> problems) {
-        List<String> warnings = new ArrayList<>();
-        for (Setting setting : ALL) {
-            if (definition.keys().stream().noneMatch(key -> key.name().equals(setting.key()))) {
-                continue;
-            }
-            if (credentials.names().contains(setting.key())) {
-                if (!credentials.text(setting.key()).orElse("").matches(setting.pattern())) {
-                    problems.add(new Problem(setting.key(), "must be " + setting.expected()));
-                }
-            } else if (WARNINGS.containsKey(setting.key())) {
-                warnings.add(WARNINGS.getString(setting.key()));
-            }
-        }
-        for (NeededKey needed : NEEDED) {
-            if (needed.provider().equals(definition.name())
-                    && needed.anyOf().stream().noneMatch(credentials.names()::contains)) {
-                warnings.add(WARNINGS.getString(needed.message()));
-            }
-        }
-        return warnings;
+    private static List<Required> required(String provider) {
+        return switch (provider) {
+            case "adyen" -> List.of(new Required("capture", "automatic", "capture"));
+            case "alipay" -> List.of(MERCHANT.when(keys -> !keys.contains("app-id")));
+            case "allinpay", "huifu", "lakala" -> List.of(MERCHANT);
+            case "antom" -> List.of(new Required("book-captures", "true", "book-captures"));
+            case "authorizenet" -> List.of(new Required("api-login-id", "YOUR-ID", "refund-query"), CURRENCY);
+            case "chargebee", "novalnet", "nuvei", "payjp", "xendit", "zen" -> List.of(TRUST);
+            case "epay" -> List.of(MERCHANT.when(keys -> keys.contains("public-key")));
+            case "flutterwave" -> List.of(TRUST, CURRENCY);
+            case "gmo-pg" -> List.of(query("shop-id"));
+            case "gocardless", "mercadopago" -> List.of(query("access-token"));
+            case "google-play" ->
+                List.of(query("service-account-key"), new Required("certificate-download", "on", "new-key"));
+            case "linepay" -> List.of(query("channel-id"));
+            case "midtrans" -> List.of(TRUST.when(keys -> keys.contains("secrets")));
+            case "mollie-legacy", "revolut" -> List.of(query("api-key"));
+            case "paypal-ipn" -> List.of(query("merchant-id"));
+            case "payu-india" ->
+                List.of(
+                        new Required("confirm-refunds", "true", "confirm-refunds"),
+                        new Required("pre-authorize", "true", "pre-authorize"));
+            case "phonepe" -> List.of(TRUST.when(keys -> keys.contains("password")));
+            case "skrill" -> List.of(TRUST, new Required("merchant-email", "YOUR-ADDRESS", "payout"));
+            case "toss" -> List.of(query("api-secret-key"));
+            case "tpay" -> List.of(MERCHANT.when(keys -> !keys.contains("secrets")));
+            case "unionpay" -> List.of(MERCHANT.when(keys -> keys.contains("root-certificate")));
+            case "volt" -> List.of(CURRENCY);
+            default -> List.of();
+        };
+    }
+
+    private static Required query(String key) {
+        return new Required(key, "YOUR-VALUE", "query");
+    }
+
+    static List<Required> missing(String provider, Credentials credentials) {
+        Set<String> set = withoutDeclined(provider, credentials).names();
+        return required(provider).stream()
+                .filter(setting -> !credentials.names().contains(setting.key())
+                        && setting.applies().test(set))
+                .toList();
+    }
+
+    public static Credentials withoutDeclined(String provider, Credentials credentials) {
+        return credentials.without(required(provider).stream()
+                .map(Required::key)
+                .filter(key -> credentials.text(key).equals(Optional.of(DECLINED)))
+                .collect(Collectors.toSet()));
+    }
+
+    static List<Problem> malformed(ProviderDefinition definition, Credentials credentials) {
+        return FORMATS.stream()
+                .filter(format -> credentials.names().contains(format.key())
+                        && definition.keys().stream().anyMatch(key -> key.name().equals(format.key()))
+                        && !credentials.text(format.key()).orElse("").matches(format.pattern()))
+                .map(format -> new Problem(format.key(), "must be " + format.expected()))
+                .toList();
     }
 
     /** The warning of a provider that cannot work, whatever is set. */
-    static Optional<String> limit(ProviderDefinition definition) {
-        return Optional.of(definition.name() + ".always")
-                .filter(WARNINGS::containsKey)
-                .map(WARNINGS::getString);
-    }
-
-    /** A provider's warning in English or Chinese. One that is not about these settings stays as it is. */
-    public static String translate(String warning, Locale locale) {
-        return WARNINGS.keySet().stream()
-                .filter(key -> WARNINGS.getString(key).equals(warning))
-                .findFirst()
-                .map(ResourceBundle.getBundle(BUNDLE, locale)::getString)
-                .orElse(warning);
+    public static Optional<String> limit(String provider, Locale locale) {
+        ResourceBundle texts = ResourceBundle.getBundle(BUNDLE, locale);
+        return Optional.of(provider + ".always").filter(texts::containsKey).map(texts::getString);
     }
 }

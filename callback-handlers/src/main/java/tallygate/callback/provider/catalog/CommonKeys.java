@@ -28,7 +28,8 @@ final class CommonKeys {
             CredentialKey.optional(
                     "environment",
                     Kind.PLAIN,
-                    "live or test; a live endpoint stores test events but does not deliver them"),
+                    "live or test; a live endpoint stores test events but does not deliver them; in production, the"
+                            + " default is live"),
             CredentialKey.optional(
                     "merchant-id",
                     Kind.PLAIN,

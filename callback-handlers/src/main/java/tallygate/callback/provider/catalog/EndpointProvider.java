@@ -56,8 +56,7 @@ final class EndpointProvider implements BoundProvider {
             KeyValidity validity,
             ProviderNotes notes,
             EventSettings events,
-            SampleMark samples,
-            List<String> warnings) {}
+            SampleMark samples) {}
 
     EndpointProvider(
             BoundProvider provider,
@@ -100,11 +99,6 @@ final class EndpointProvider implements BoundProvider {
     @Override
     public RawRequest asSample(RawRequest request) {
         return rules.samples().addTo(request);
-    }
-
-    @Override
-    public List<String> warnings() {
-        return rules.warnings();
     }
 
     private Judgement verify(RawRequest request, Optional<Instant> at) {

@@ -145,8 +145,8 @@ public final class Providers {
      */
     public List<String> eventTypes(String provider) {
         return named(provider)
-                .filter(definition -> !custom.contains(definition)
-                        && notes(definition).support() != ProviderNotes.Support.SIGNATURE_ONLY)
+                .filter(definition ->
+                        isBuiltIn(definition) && notes(definition).support() != ProviderNotes.Support.SIGNATURE_ONLY)
                 .stream()
                 .flatMap(definition -> Stream.of(
                         notes(definition).eventsToSubscribe(),
@@ -181,20 +181,28 @@ public final class Providers {
         return new Binding.Refused(List.of(new Problem("provider", "'" + provider + "' is unknown" + hint)));
     }
 
-    private static Binding bind(ProviderDefinition definition, String endpoint, Credentials credentials) {
+    /** The settings that production requires, and that an endpoint has neither set nor declined. */
+    public List<BookingSettings.Required> missingSettings(String provider, Credentials credentials) {
+        return named(provider).filter(this::isBuiltIn).isPresent()
+                ? BookingSettings.missing(provider, credentials)
+                : List.of();
+    }
+
+    /** An operator's own definition may give the same key names another meaning. */
+    private boolean isBuiltIn(ProviderDefinition definition) {
+        return !custom.contains(definition);
+    }
+
+    private Binding bind(ProviderDefinition definition, String endpoint, Credentials written) {
+        Credentials credentials = BookingSettings.withoutDeclined(definition.name(), written);
         List<Problem> problems = new ArrayList<>();
         checkShapes(definition, credentials, problems);
         EndpointOptions options = CommonKeys.options(endpoint, credentials, problems);
         KeyValidity validity = KeyValidity.read(credentials, problems);
         var events = new EventSettings(OrderField.read(credentials, problems), options.environment());
-        // An operator's own definition may give the same key names another meaning.
-        boolean isBuiltIn = BuiltInRecipes.NAMES.contains(definition.name()) || CODED.contains(definition);
-        List<String> warnings = isBuiltIn
-                ? Stream.concat(
-                                BookingSettings.limit(definition).stream(),
-                                BookingSettings.check(definition, credentials, problems).stream())
-                        .toList()
-                : List.of();
+        if (isBuiltIn(definition)) {
+            problems.addAll(BookingSettings.malformed(definition, credentials));
+        }
         Queries queries = ApiQueries.bind(definition.name(), credentials, options, problems);
         if (!problems.isEmpty()) {
             return new Binding.Refused(problems);
@@ -211,8 +219,7 @@ public final class Providers {
                                         validity,
                                         notes(definition),
                                         events,
-                                        new SampleMark(definition, credentials),
-                                        warnings),
+                                        new SampleMark(definition, credentials)),
                                 queries,
                                 slots -> bindWithout(definition, credentials, options, slots)))
                         : new Binding.Refused(unknownKeys);

@@ -7,7 +7,7 @@ keys:
     meaning: the HMAC key of the webhook, 64 hexadecimal digits; keep the previous one while a new one spreads
   capture:
     kind: plain
-    meaning: "the account's capture mode: automatic books AUTHORISATION; manual (default) books CAPTURE; mixed also books an AUTHORISATION whose unsigned operations list offers only REFUND, as for iDEAL"
+    meaning: "the account's capture mode: automatic books AUTHORISATION; manual books CAPTURE; mixed also books an AUTHORISATION whose unsigned operations list offers only REFUND, as for iDEAL"
   book-recaptures:
     kind: plain
     meaning: "true books Adyen's retry of a failed capture, which only the unsigned reason tells from a redelivery; default false"
@@ -106,8 +106,8 @@ page:
   refunds: booked
   chargebacks: booked
   subscribe: "AUTHORISATION, CAPTURE, CAPTURE_FAILED, CANCELLATION, TECHNICAL_CANCEL, EXPIRE, CANCEL_OR_REFUND, REFUND, REFUND_WITH_DATA, REFUND_FAILED, REFUNDED_REVERSED, CHARGEBACK, CHARGEBACK_REVERSED, SECOND_CHARGEBACK, REPORT_AVAILABLE"
-  booking-en: "Set `capture` to match the account. With automatic capture Adyen normally sends no `CAPTURE`, so orders stay unpaid unless you set `capture: automatic`. A method that is captured by hand on such an account is booked in full when authorised, then corrected by `CAPTURE`, `CANCELLATION` or `EXPIRE`. Do not change the setting while authorisations await capture. `modification.action` is not signed. Adyen retries a capture that failed for a technical reason. `book-recaptures: true` books one retry per capture, up to the amount that `CAPTURE_FAILED` reversed. Set it only if your receiver books reversals, and restrict `allow-from`, because `reason` is not signed."
-  booking-zh: "请按账户设置 `capture`。自动请款时 Adyen 通常不发送 `CAPTURE`，不设置 `capture: automatic` 订单就不会入账。尚有授权等待请款时不要更改此设置。`modification.action` 不在签名范围内。Adyen 会重试因技术原因失败的请款。设置 `book-recaptures: true` 后每笔请款可入账一次重试，金额不超过 `CAPTURE_FAILED` 冲正的部分。仅当接收方处理冲正时才设置；`reason` 未签名，请同时限定 `allow-from`。在自动请款的账户上手动请款的支付方式，授权时先全额入账，再由 `CAPTURE`、`CANCELLATION` 或 `EXPIRE` 更正。"
+  booking-en: "With automatic capture Adyen normally sends no `CAPTURE`, so `capture: automatic` books the authorisation. A method that is captured by hand on such an account is booked in full when authorised, then corrected by `CAPTURE`, `CANCELLATION` or `EXPIRE`. Do not change the setting while authorisations await capture. `modification.action` is not signed. Adyen retries a capture that failed for a technical reason. `book-recaptures: true` books one retry per capture, up to the amount that `CAPTURE_FAILED` reversed. Set it only if your receiver books reversals, and restrict `allow-from`, because `reason` is not signed."
+  booking-zh: "自动请款时 Adyen 通常不发送 `CAPTURE`，因此 `capture: automatic` 按授权入账。尚有授权等待请款时不要更改此设置。`modification.action` 不在签名范围内。Adyen 会重试因技术原因失败的请款。设置 `book-recaptures: true` 后每笔请款可入账一次重试，金额不超过 `CAPTURE_FAILED` 冲正的部分。仅当接收方处理冲正时才设置；`reason` 未签名，请同时限定 `allow-from`。在自动请款的账户上手动请款的支付方式，授权时先全额入账，再由 `CAPTURE`、`CANCELLATION` 或 `EXPIRE` 更正。"
   key-book-recaptures-zh: "true 表示为失败请款的重试入账，它与重发仅靠未签名的 reason 区分；默认 false"
   key-secrets-zh: "webhook 的 HMAC 密钥，64 位十六进制；新密钥生效期间请保留旧密钥"
   retries-for: 30d

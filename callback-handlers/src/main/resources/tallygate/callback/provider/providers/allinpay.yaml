@@ -53,8 +53,8 @@ page:
   support: payment-only
   refunds: booked
   chargebacks: not-sent
-  booking-en: "Place orders with `signtype: RSA`; MD5 and SM2 are not supported. One key signs for all merchants, so set `merchant-id` to your `cusid`. A refund or cancellation is booked if Allinpay notifies it, on the order of the payment in `srctrxid`."
-  booking-zh: "下单时请使用 `signtype: RSA`，不支持 MD5 与 SM2。所有商户共用一把通联公钥，请把 `merchant-id` 设为你的 `cusid`。通联发来退款或撤销通知时，按 `srctrxid` 所指支付的订单入账。"
+  booking-en: "Place orders with `signtype: RSA`; MD5 and SM2 are not supported. `merchant-id` is your `cusid`. A refund or cancellation is booked if Allinpay notifies it, on the order of the payment in `srctrxid`."
+  booking-zh: "下单时请使用 `signtype: RSA`，不支持 MD5 与 SM2。`merchant-id` 即你的 `cusid`。通联发来退款或撤销通知时，按 `srctrxid` 所指支付的订单入账。"
   key-public-key-zh: "通联的 RSA 公钥"
   key-test-private-key-zh: "自备的 RSA 密钥，仅用于生成测试回调"
   dashboard-en: "Pass the URL as `notify_url` with each order."

@@ -61,8 +61,8 @@ page:
   needs-api: yes
   refunds: booked
   chargebacks: not-sent
-  booking-en: "Set `api-login-id` and `transaction-key`, and enable the Transaction Details API: only a query links a refund to its payment and tells a voided refund from a voided payment. Fraud events do not say whether the held transaction is a sale or only an authorisation, so `fraud.approved` is queried too. Without API keys it is booked with `capture: automatic`, and otherwise reported."
-  booking-zh: "请设置 `api-login-id` 与 `transaction-key` 并启用 Transaction Details API：只有查询才能把退款关联到原支付，并区分撤销的是退款还是支付。风控事件不说明被拦截的交易是销售还是仅授权，因此 `fraud.approved` 也要查询；没有 API 密钥时，设置了 `capture: automatic` 才入账，否则只报告。"
+  booking-en: "Enable the Transaction Details API, through which refunds and voids are queried. Fraud events do not say whether the held transaction is a sale or only an authorisation, so `fraud.approved` is queried too. Without API keys it is booked with `capture: automatic`, and otherwise reported."
+  booking-zh: "请启用 Transaction Details API，退款与撤销通过它查询。风控事件不说明被拦截的交易是销售还是仅授权，因此 `fraud.approved` 也要查询；没有 API 密钥时，设置了 `capture: automatic` 才入账，否则只报告。"
   subscribe: "net.authorize.payment.authcapture.created, net.authorize.payment.refund.created, net.authorize.payment.priorAuthCapture.created, net.authorize.payment.capture.created, net.authorize.payment.void.created, net.authorize.payment.fraud.approved"
   key-capture-zh: "从不单独授权时设为 automatic，风控审核通过的支付即入账；否则为 manual 或 mixed"
   key-secrets-zh: "后台显示的签名密钥，128 个字符，按文本使用，不解码"

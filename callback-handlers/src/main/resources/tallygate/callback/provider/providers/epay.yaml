@@ -56,8 +56,8 @@ page:
   chargebacks: not-sent
   reconciliation-only-en: "Refunds have no notification: book one when you make it."
   reconciliation-only-zh: "退款没有通知，请在发起退款时自行入账。"
-  booking-en: "With version 2, one platform key signs for all merchants, so set `merchant-id` to your `pid`."
-  booking-zh: "V2 接口由同一把平台密钥为所有商户签名，请把 `merchant-id` 设为你的 `pid`。"
+  booking-en: "`merchant-id` is your `pid`. Only version 2 requires it."
+  booking-zh: "`merchant-id` 即你的 `pid`，仅 V2 接口必填。"
   key-secrets-zh: "商户密钥，用于 V1 接口（MD5）"
   key-public-key-zh: "平台公钥，用于 V2 接口（RSA）"
   dashboard-en: "Pass the URL as `notify_url` with each order, without a query of your own."

@@ -87,8 +87,8 @@ page:
   retries-zh: 启用后每 30 分钟一次，共三次（未经核实）
   proven-en: not tested against an SDK; implemented as public integrations use it; version 3 signs nothing
   proven-zh: 仅按公开集成的公式；v3 内容未签名
-  booking-en: "Refund webhooks name no currency, so a refund is booked only if `currency` is set and reported otherwise. Ask Flutterwave to enable refund and chargeback webhooks. Chargebacks are reported."
-  booking-zh: "退款 webhook 不含币种，设置 `currency` 后才入账，否则只报告。请联系 Flutterwave 开启退款与拒付 webhook。拒付只报告。"
+  booking-en: "Refund webhooks name no currency, so a refund is booked in `currency`. An account with several currencies writes `currency: none`, and its refunds are reported. Ask Flutterwave to enable refund and chargeback webhooks. Chargebacks are reported."
+  booking-zh: "退款 webhook 不含币种，因此按 `currency` 入账。多币种账户请写 `currency: none`，其退款只报告。请联系 Flutterwave 开启退款与拒付 webhook。拒付只报告。"
   key-currency-zh: "退款的币种（退款通知不含币种）；仅在账户只有一种币种时设置"
 sources:
   - "version 3: flutterwaveinc.mintlify.app/webhooks; version 4: public integrations"

@@ -68,8 +68,8 @@ page:
   needs-api: yes
   refunds: booked
   chargebacks: booked
-  booking-en: "Events have no amount, so booking requires `access-token`. A payment can fail after confirmation and be confirmed again; the latest event counts."
-  booking-zh: "事件不含金额，入账需要 `access-token`。支付确认后仍可能失败并再次确认，以最新事件为准。"
+  booking-en: "Events have no amount, so the gateway queries it. A payment can fail after confirmation and be confirmed again; the latest event counts."
+  booking-zh: "事件不含金额，由网关查询获得。支付确认后仍可能失败并再次确认，以最新事件为准。"
   key-secrets-zh: "webhook 端点的密钥"
   retries-for: 3d
   dashboard-en: Developers › Create › Webhook endpoint; copy its secret.

@@ -59,8 +59,8 @@ page:
   refunds: booked
   chargebacks: not-sent
   order: "org_req_seq_id, req_seq_id"
-  booking-en: "Use your order number as a payment's `req_seq_id`, and set `merchant-id` to your `huifu_id`. The console's webhooks have another signature and are not supported."
-  booking-zh: "请以订单号作为支付的 `req_seq_id`，并把 `merchant-id` 设为你的 `huifu_id`。控台订阅的 Webhook 使用另一种签名，暂不支持。"
+  booking-en: "Use your order number as a payment's `req_seq_id`. `merchant-id` is your `huifu_id`. The console's webhooks have another signature and are not supported."
+  booking-zh: "请以订单号作为支付的 `req_seq_id`。`merchant-id` 即你的 `huifu_id`。控台订阅的 Webhook 使用另一种签名，暂不支持。"
   key-public-key-zh: "汇付的 RSA 公钥，见控台的开发者信息"
   key-test-private-key-zh: "自备的 RSA 密钥，仅用于生成测试回调"
   retries-for: 1m

@@ -59,8 +59,8 @@ page:
   refunds: booked
   refund-notice: optional
   chargebacks: not-sent
-  booking-en: "QR and in-app payments and the hosted cashier are booked, the cashier with its refunds and cancellations. One certificate signs for all merchants, so set `merchant-id` and keep your order numbers unguessable."
-  booking-zh: "聚合主扫与收银台的支付均入账，收银台的退款与撤销也入账。所有商户共用一张证书，请设置 `merchant-id`，并使用不可猜测的订单号。"
+  booking-en: "QR and in-app payments and the hosted cashier are booked, the cashier with its refunds and cancellations. `merchant-id` is your `merchant_no`. Keep your order numbers unguessable."
+  booking-zh: "聚合主扫与收银台的支付均入账，收银台的退款与撤销也入账。`merchant-id` 即你的 `merchant_no`。请使用不可猜测的订单号。"
   reconciliation-only-en: "No notification is known for a refund of a QR or in-app payment: book one when you make it."
   reconciliation-only-zh: "未发现聚合主扫退款的通知，请在发起退款时自行入账。"
   key-certificate-zh: "拉卡拉的异步通知验签证书（lkl-apigw-v1.cer，PEM 格式），或其公钥"

@@ -52,8 +52,8 @@ page:
   needs-api: yes
   refunds: booked
   chargebacks: booked
-  booking-en: "Set `access-token`. The webhook carries only an id, so the gateway stores it, queries the payment and delivers that instead. An approved payment is `paid` with its `transaction_amount` plus `shipping_amount`, and each approved refund is `refunded`. The status `charged_back` takes back the rest, and `reimbursed` returns it. A chargeback of another amount is reported. These webhooks count towards the rate limit for unsigned notifications. Without `access-token`, and for the Orders API, payments are delivered without `effect` and reported."
-  booking-zh: "请设置 `access-token`。webhook 只含 ID，网关先存储，再查询支付并投递查询结果。已批准的支付按 `transaction_amount` 加 `shipping_amount` 记为 `paid`，每笔已批准的退款记为 `refunded`。状态 `charged_back` 扣回剩余金额，`reimbursed` 则返还。金额不符的拒付只报告。这些 webhook 计入未签名通知的限流。未设置 `access-token` 时，以及 Orders API 的事件，投递时不带 `effect`，并产生差异记录。"
+  booking-en: "The webhook carries only an id, so the gateway stores it, queries the payment and delivers that instead. An approved payment is `paid` with its `transaction_amount` plus `shipping_amount`, and each approved refund is `refunded`. The status `charged_back` takes back the rest, and `reimbursed` returns it. A chargeback of another amount is reported. These webhooks count towards the rate limit for unsigned notifications. With `access-token: none`, and for the Orders API, payments are delivered without `effect` and reported."
+  booking-zh: "webhook 只含 ID，网关先存储，再查询支付并投递查询结果。已批准的支付按 `transaction_amount` 加 `shipping_amount` 记为 `paid`，每笔已批准的退款记为 `refunded`。状态 `charged_back` 扣回剩余金额，`reimbursed` 则返还。金额不符的拒付只报告。这些 webhook 计入未签名通知的限流。设置 `access-token: none` 时，以及 Orders API 的事件，投递时不带 `effect`，并产生差异记录。"
   key-secrets-zh: "应用 webhook 的签名密钥（secret signature）"
   retries-for: 7d
   dashboard-en: Your integrations › the application › Webhooks › Configure notifications; reveal the secret signature. A URL given with a payment overrides it.

@@ -65,8 +65,8 @@ page:
   needs-api: yes
   refunds: booked
   chargebacks: rejected
-  booking-en: "Only the unsigned `unmappedstatus` distinguishes a pre-authorisation from a payment, so a buyer could alter it. If you use `pre_authorize=1`, set `pre-authorize: true` on every endpoint with this salt and book payments from PayU's API.\n\nRefund callbacks have no hash. With `confirm-refunds: true`, each is confirmed with PayU's API and booked as `refunded`. Without it they wait and raise `provider-not-asked`. Dispute callbacks have no hash either and are rejected."
-  booking-zh: "预授权与支付的区别仅在未签名的 `unmappedstatus`，买家可以篡改。若使用 `pre_authorize=1`，请在使用该 salt 的所有端点设置 `pre-authorize: true`，并按 PayU API 的结果入账。\n\n退款回调没有 hash。设置 `confirm-refunds: true` 后，每笔退款经 PayU API 确认后记为 `refunded`；否则回调保持等待并触发 `provider-not-asked`。拒付回调同样没有 hash，会被拒绝。"
+  booking-en: "Only the unsigned `unmappedstatus` distinguishes a pre-authorisation from a payment, so a buyer could alter it. If you use `pre_authorize=1`, set `pre-authorize: true` on every endpoint with this salt and book payments from PayU's API.\n\nRefund callbacks have no hash. With `confirm-refunds: true`, each is confirmed with PayU's API and booked as `refunded`. With `false`, they wait and raise `provider-not-asked`. Dispute callbacks have no hash either and are rejected."
+  booking-zh: "预授权与支付的区别仅在未签名的 `unmappedstatus`，买家可以篡改。若使用 `pre_authorize=1`，请在使用该 salt 的所有端点设置 `pre-authorize: true`，并按 PayU API 的结果入账。\n\n退款回调没有 hash。设置 `confirm-refunds: true` 后，每笔退款经 PayU API 确认后记为 `refunded`；设为 `false` 时，回调保持等待并触发 `provider-not-asked`。拒付回调同样没有 hash，会被拒绝。"
   key-merchant-key-zh: "merchant key；参与签名"
   key-secrets-zh: "salt，v1 与更新版本在并用期间同时填写"
   key-pre-authorize-zh: "设为 true 后所有 success 均视为授权；默认 false"

@@ -48,8 +48,8 @@ page:
   needs-api: yes
   refunds: booked
   chargebacks: reported
-  booking-en: "Set `api-key`. The webhook has no amount and looks the same for payments and refunds, so the gateway stores it, queries the order and delivers that instead: a payment is `paid` with the order's `amount`, a refund is `refunded` for the original order. Chargebacks are reported. Revolut's specification does not say whether a partial capture lowers `amount`; check that in the sandbox. These webhooks count towards the rate limit for unsigned notifications.\n\nWithout `api-key`, every `ORDER_COMPLETED` is delivered with a `paid` `effectKey` but no `effect`, even for a refund. Your receiver must then fetch the order, check its `type` and book it once per key."
-  booking-zh: "请设置 `api-key`。webhook 不含金额，且支付与退款格式相同，因此网关先存储它，再查询订单并投递查询结果：支付按订单的 `amount` 记为 `paid`，退款记为原订单的 `refunded`。拒付只报告。Revolut 的规范未说明部分请款是否会调低 `amount`，请在沙箱中确认。这些 webhook 计入无签名通知的限流。\n\n未设置 `api-key` 时，每个 `ORDER_COMPLETED`（包括退款）都带 `paid` 的 `effectKey` 而不带 `effect`。接收方须自行查询订单、检查 `type`，每个键只入账一次。"
+  booking-en: "The webhook has no amount and looks the same for payments and refunds, so the gateway stores it, queries the order and delivers that instead: a payment is `paid` with the order's `amount`, a refund is `refunded` for the original order. Chargebacks are reported. Revolut's specification does not say whether a partial capture lowers `amount`; check that in the sandbox. These webhooks count towards the rate limit for unsigned notifications.\n\nWith `api-key: none`, every `ORDER_COMPLETED` is delivered with a `paid` `effectKey` but no `effect`, even for a refund. Your receiver must then fetch the order, check its `type` and book it once per key."
+  booking-zh: "webhook 不含金额，且支付与退款格式相同，因此网关先存储它，再查询订单并投递查询结果：支付按订单的 `amount` 记为 `paid`，退款记为原订单的 `refunded`。拒付只报告。Revolut 的规范未说明部分请款是否会调低 `amount`，请在沙箱中确认。这些 webhook 计入无签名通知的限流。\n\n设置 `api-key: none` 时，每个 `ORDER_COMPLETED`（包括退款）都带 `paid` 的 `effectKey` 而不带 `effect`。接收方须自行查询订单、检查 `type`，每个键只入账一次。"
   key-secrets-zh: "webhook 的签名密钥（wsk_…，整段文本）"
   retries-for: 1h
   subscribe: "ORDER_COMPLETED"

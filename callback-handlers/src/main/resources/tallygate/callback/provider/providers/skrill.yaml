@@ -60,8 +60,8 @@ page:
   reconciliation-only-zh: "未发现该渠道的退款通知：请在发起退款时自行入账，或通过对账发现。"
   refunds: not-sent
   chargebacks: booked
-  booking-en: "By default the signed `mb_amount` is booked, in the currency of your Skrill account. After a conversion it can have too many decimals and is then not booked. Set `merchant-email` if payouts report to this endpoint: only the sender distinguishes them, and without it they are booked as payments. `paid-out` changes no order."
-  booking-zh: "默认按已签名的 `mb_amount`（Skrill 账户币种）入账；换汇后小数位过多时不入账。若付款（payout）也通知此端点，请设置 `merchant-email`：两者仅付款方不同，未设置时会被记为收款。`paid-out` 不影响订单金额。"
+  booking-en: "With `trust-unsigned-fields: false`, the signed `mb_amount` is booked, in the currency of your Skrill account. After a conversion it can have too many decimals and is then not booked. A notification whose sender is `merchant-email` is a payout. `paid-out` changes no order."
+  booking-zh: "设置 `trust-unsigned-fields: false` 时，按已签名的 `mb_amount`（Skrill 账户币种）入账；换汇后小数位过多时不入账。付款方为 `merchant-email` 的通知是付款（payout）。`paid-out` 不影响订单金额。"
   key-secrets-zh: "商户账户的 secret word"
   key-merchant-email-zh: "Skrill 账户的邮箱地址，用于区分付款（payout）与收款"
   dashboard-en: status_url of each payment; set the secret word under Settings › Developer Settings.

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -72,8 +73,8 @@ class EndpointSettingsTest {
 
     @Test
     void warnsThatAnOpayoEndpointServesOneTransaction() {
-        assertThat(ProviderFixture.of(endpoint("opayo")).provider().warnings())
-                .singleElement()
+        assertThat(BookingSettings.limit("opayo", Locale.ENGLISH))
+                .get()
                 .asString()
                 .contains("verifies only one");
     }
@@ -83,12 +84,7 @@ class EndpointSettingsTest {
     void booksUnsignedFieldsOnlyAfterOptIn(String provider) {
         SampleEndpoint trusting = endpoint(provider).and("trust-unsigned-fields", "true");
         assertThat(event(endpoint(provider)).effect()).isEmpty();
-        assertThat(ProviderFixture.of(endpoint(provider)).provider().warnings())
-                .singleElement()
-                .asString()
-                .contains("trust-unsigned-fields");
         assertThat(event(trusting).effect()).map(PaymentEvent.Effect::kind).contains("paid");
-        assertThat(ProviderFixture.of(trusting).provider().warnings()).isEmpty();
     }
 
     @ParameterizedTest
@@ -168,16 +164,5 @@ class EndpointSettingsTest {
                             .reason())
                     .isEqualTo(Reason.SIGNATURE_MISSING);
         }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"skrill, merchant-email, shop@example.com", "revolut, api-key, sk_1"})
-    void warnsUntilPaymentsCanBeDistinguished(String provider, String key, String value) {
-        assertThat(ProviderFixture.of(endpoint(provider)).provider().warnings())
-                .anyMatch(warning -> warning.startsWith(key));
-        assertThat(ProviderFixture.of(endpoint(provider).and(key, value))
-                        .provider()
-                        .warnings())
-                .noneMatch(warning -> warning.startsWith(key));
     }
 }

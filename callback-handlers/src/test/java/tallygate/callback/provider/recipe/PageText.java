@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.CredentialKey;
+import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.catalog.Providers;
 
@@ -44,6 +46,7 @@ record PageText(Language language, ProviderNotes notes) {
                         + "**. See also [what all providers share](README.md#what-all-providers-share).\n\n",
                 "支持级别：**" + support() + "**。另见[各渠道的通用说明](README.md#各渠道的通用说明)。\n\n"));
         dashboard(out);
+        required(out, definition);
         booking(out, definition);
         keys(out, definition);
         if (definition instanceof RecipeDefinition recipe) {
@@ -80,6 +83,25 @@ record PageText(Language language, ProviderNotes notes) {
         notes.eventsToSubscribe()
                 .forEach(type -> out.append("- ").append(code(type)).append('\n'));
         out.append('\n');
+    }
+
+    /** Some are required only beside a key that the provider shares, and some only without another key. */
+    private void required(StringBuilder out, ProviderDefinition definition) {
+        Credentials verifying = new Credentials(definition.keys().stream()
+                .filter(key -> key.kind() != CredentialKey.Kind.PLAIN)
+                .collect(Collectors.toMap(CredentialKey::name, key -> new Credentials.Value.Text(key.name()))));
+        List<String> lines = Stream.of(verifying, new Credentials(Map.of()))
+                .flatMap(keys -> Providers.builtIn().missingSettings(definition.name(), keys).stream())
+                .map(setting -> "- " + code(setting.key()) + say(": ", "：") + setting.why(Locale.of(language.folder()))
+                        + say(".\n", "。\n"))
+                .distinct()
+                .toList();
+        if (!lines.isEmpty()) {
+            out.append(
+                    say("[Required in production](README.md#required-settings):\n\n", "[生产环境必填](README.md#必填设置)：\n\n"));
+            lines.forEach(out::append);
+            out.append('\n');
+        }
     }
 
     private String support() {

@@ -78,6 +78,9 @@ public final class SteppedGateway implements StoredRows, AutoCloseable {
     /** Racing nodes can deadlock now and then. More than this in one test points to a changed order of locks. */
     private static final int DEADLOCKS_MAX = 5;
 
+    /** A line of the configuration. Without it, the gateway runs in development mode. */
+    public static final String PRODUCTION = "mode: production\n";
+
     public record Response(int status, String body, HttpHeaders headers) {
         public Response(int status, String body) {
             this(status, body, HttpHeaders.of(Map.of(), (_, _) -> true));
@@ -152,11 +155,12 @@ public final class SteppedGateway implements StoredRows, AutoCloseable {
         Files.writeString(
                 configFile(),
                 """
-                mode: development
+                mode: %s
                 data-dir: "%s"
                 server: { callbacks: { bind: "127.0.0.1:0"%s }, drain: { delay: 0s }%s }
                 database: { url: "%s", username: %s, password: "%s" }
                 """.formatted(
+                                        config.contains(PRODUCTION) ? "production" : "development",
                                         folder.resolve("data").toAbsolutePath(),
                                         listener,
                                         config.contains(APPROVALS_OFF) ? ", management: { approvals: 'off' }" : "",
@@ -166,6 +170,7 @@ public final class SteppedGateway implements StoredRows, AutoCloseable {
                         + callbacks
                                 .replaceFirst("")
                                 .replace(APPROVALS_OFF, "")
+                                .replace(PRODUCTION, "")
                                 .replaceAll("\\bSECRET\\b", SECRET)
                                 .replaceAll("\\bRECEIVER\\b", receiver.url()));
     }

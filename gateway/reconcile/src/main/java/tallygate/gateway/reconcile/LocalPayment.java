@@ -84,6 +84,11 @@ public record LocalPayment(
         return status == TaskStatus.SUCCESS || status == TaskStatus.COMPENSATED;
     }
 
+    /** Whether the ledger has an entry of money for it. An authorisation has none, nor has an event without an amount. */
+    public boolean isEntered() {
+        return occurredAt.isPresent() && sign() != 0;
+    }
+
     public LocalPayment asFinished() {
         return with(amountMinor, TaskStatus.COMPENSATED);
     }

@@ -19,7 +19,7 @@ import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.StatementSource;
-import tallygate.config.Credential;
+import tallygate.callback.provider.catalog.BookingSettings;
 import tallygate.config.CsvConfig;
 import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
@@ -287,13 +287,7 @@ public final class ConfiguredAccounts {
     }
 
     static List<String> setting(EndpointConfig endpoint, String key) {
-        return endpoint.credentials().value(key).stream()
-                .flatMap(value -> switch (value) {
-                    case Credential.Text text -> Stream.of(text);
-                    case Credential.Texts texts -> texts.texts().stream();
-                    case Credential.TextMap _ -> Stream.<Credential.Text>empty();
-                })
-                .map(text -> text.secret().reveal())
-                .toList();
+        return BookingSettings.withoutDeclined(endpoint.provider(), EndpointBindings.credentials(endpoint))
+                .texts(key);
     }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -15,6 +16,7 @@ import tallygate.callback.provider.CertificateSource;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.HeldKey;
+import tallygate.callback.provider.catalog.BookingSettings;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.callback.provider.query.ApiQueries;
 import tallygate.callback.provider.query.Queries;
@@ -27,7 +29,7 @@ import tallygate.gateway.confirm.CertificateCache;
 /**
  * Each endpoint's provider, bound to the endpoint's keys.
  *
- * @param bound by endpoint name; excludes endpoints with problems
+ * @param bound by endpoint name; excludes endpoints whose keys are refused
  * @param problems by endpoint name, with their position in the file
  * @param providers the provider catalog used
  */
@@ -40,7 +42,7 @@ public record EndpointBindings(
         problems = Map.copyOf(problems);
     }
 
-    /** Empty for an unknown endpoint, and for one with problems. */
+    /** Empty for an unknown endpoint, and for one whose keys are refused. */
     public Optional<BoundProvider> provider(String endpoint) {
         return Optional.ofNullable(bound.get(endpoint));
     }
@@ -50,15 +52,25 @@ public record EndpointBindings(
         Map<String, BoundProvider> bound = new LinkedHashMap<>();
         Map<String, List<Problem>> problems = new LinkedHashMap<>();
         for (EndpointConfig endpoint : endpoints) {
+            List<Problem> found = new ArrayList<>();
             switch (providers.bind(endpoint.provider(), endpoint.name(), credentials(endpoint))) {
                 case Binding.Bound(var provider) -> bound.put(endpoint.name(), provider);
-                case Binding.Refused(var refused) ->
-                    problems.put(
-                            endpoint.name(),
-                            refused.stream().map(p -> withPosition(endpoint, p)).toList());
+                case Binding.Refused(var refused) -> refused.forEach(p -> found.add(withPosition(endpoint, p)));
+            }
+            if (endpoint.isProduction()) {
+                found.addAll(missingSettings(endpoint, providers));
+            }
+            if (!found.isEmpty()) {
+                problems.put(endpoint.name(), List.copyOf(found));
             }
         }
         return new EndpointBindings(bound, problems, providers);
+    }
+
+    static List<Problem> missingSettings(EndpointConfig endpoint, Providers providers) {
+        return providers.missingSettings(endpoint.provider(), credentials(endpoint)).stream()
+                .map(missing -> endpoint.credentials().problem(missing.key(), missing.advice(Locale.ENGLISH)))
+                .toList();
     }
 
     /**
@@ -104,7 +116,10 @@ public record EndpointBindings(
     /** Which API clients an endpoint is configured for. For inspection only: its credentials are not validated. */
     public static Queries apiClients(EndpointConfig endpoint) {
         return ApiQueries.bind(
-                endpoint.provider(), credentials(endpoint), EndpointOptions.named(endpoint.name()), new ArrayList<>());
+                endpoint.provider(),
+                BookingSettings.withoutDeclined(endpoint.provider(), credentials(endpoint)),
+                EndpointOptions.named(endpoint.name()),
+                new ArrayList<>());
     }
 
     /** Whether the provider takes this credential as a map from key id to key. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -12,6 +13,7 @@ import java.util.regex.Pattern;
 import tallygate.callback.EffectKind;
 import tallygate.callback.handler.BodyExpression;
 import tallygate.callback.handler.SelectExpression;
+import tallygate.callback.provider.catalog.BookingSettings;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.callback.provider.recipe.RecipeDefinition;
 import tallygate.config.EndpointConfig;
@@ -52,9 +54,11 @@ public final class RoutingWarnings {
     public static List<Problem> of(GatewayConfig config, EndpointBindings bindings) {
         List<Problem> warnings = new ArrayList<>();
         for (EndpointConfig endpoint : config.endpoints()) {
-            bindings.provider(endpoint.name()).stream()
-                    .flatMap(provider -> provider.warnings().stream())
-                    .forEach(text -> warnings.add(endpoint.credentials().problem("provider", text)));
+            BookingSettings.limit(endpoint.provider(), Locale.ENGLISH)
+                    .ifPresent(text -> warnings.add(endpoint.credentials().problem("provider", text)));
+            if (!endpoint.isProduction()) {
+                warnings.addAll(EndpointBindings.missingSettings(endpoint, bindings.providers()));
+            }
             if (endpoint.provider().equals("stripe")
                     && EndpointBindings.credentials(endpoint).texts("secrets").stream()
                             .anyMatch(STRIPE_API_KEY.asPredicate())) {

@@ -12,7 +12,6 @@ final class Attestation {
             "saga-intermediate",
             "consumer-commits-first",
             "broker-bounds",
-            "merchant-identity",
             "receiver-path",
             "reconciliation",
             "encryption",

@@ -1,11 +1,8 @@
 package tallygate.gateway.cli.check;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
-import tallygate.callback.provider.catalog.BookingSettings;
 import tallygate.config.Credential;
 import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
@@ -14,15 +11,10 @@ import tallygate.config.text.Messages;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.LostWebhooksFactory;
 import tallygate.gateway.cli.check.Checkpoint.BilingualText;
-import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.reconcile.books.Coverage;
 
-/** The go-live checks for endpoints: whether real payments are booked, reconciled and protected. */
+/** The go-live checks for endpoints: whether real payments are live, reconciled and protected. */
 final class PaymentChecks {
-    /** A valid notification of these providers may concern another merchant, unless the endpoint names its own. */
-    private static final Set<String> SHARED_BETWEEN_MERCHANTS =
-            Set.of("alipay", "unionpay", "wechatpay-v3", "wechatpay-v3-sm", "paypal-ipn", "square");
-
     private final GatewayConfig config;
     private final EndpointBindings bindings;
     private final Map<String, String> attested;
@@ -36,8 +28,6 @@ final class PaymentChecks {
     List<Checkpoint> evaluate() {
         return List.of(
                 check("live-keys", endpoints(PaymentChecks::isForTesting)),
-                check("booking", bookingWarnings()),
-                check("merchant-identity", endpoints(PaymentChecks::acceptsOtherMerchants)),
                 reconciliation(),
                 check("encryption", config.privacy().keys().isEmpty() ? List.of("privacy.keys") : List.of()));
     }
@@ -55,33 +45,10 @@ final class PaymentChecks {
                 || value(endpoint, "api-key").matches("([a-z]+_)?test_.*");
     }
 
-    private static boolean acceptsOtherMerchants(EndpointConfig endpoint) {
-        return SHARED_BETWEEN_MERCHANTS.contains(endpoint.provider())
-                && endpoint.credentials().value("merchant-id").isEmpty()
-                && (endpoint.credentials().value("app-id").isEmpty()
-                        || !endpoint.provider().matches("alipay|wechatpay-.*"));
-    }
-
     private static String value(EndpointConfig endpoint, String key) {
         return endpoint.credentials().value(key).orElse(null) instanceof Credential.Text text
                 ? text.secret().reveal()
                 : "";
-    }
-
-    private List<String> bookingWarnings() {
-        List<String> warnings = new ArrayList<>();
-        for (EndpointConfig endpoint : config.endpoints()) {
-            var provider = bindings.bound().get(endpoint.name());
-            if (provider == null) {
-                warnings.add(endpoint.name() + ": its credentials are invalid or cannot be read here");
-            } else {
-                provider.warnings()
-                        .forEach(warning -> warnings.add(endpoint.name() + ": "
-                                + BookingSettings.translate(
-                                        warning, Terminal.language().locale())));
-            }
-        }
-        return warnings;
     }
 
     /** Also names the movements for which a provider sends no webhook. */

@@ -5,10 +5,12 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tallygate.callback.provider.Binding;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CertificateDownload;
@@ -159,14 +161,15 @@ final class EndpointKeys {
     }
 
     List<String> warnings() {
-        return englishWarnings().stream()
-                .map(warning ->
-                        BookingSettings.translate(warning, Terminal.language().locale()))
+        Locale locale = Terminal.language().locale();
+        return Stream.concat(
+                        BookingSettings.limit(provider(), locale).stream(),
+                        missingSettings().stream().map(missing -> missing.key() + " " + missing.advice(locale)))
                 .toList();
     }
 
-    private List<String> englishWarnings() {
-        return bound().map(BoundProvider::warnings).orElse(List.of());
+    List<BookingSettings.Required> missingSettings() {
+        return providers.missingSettings(provider(), TrialCredentials.credentials(values(), ids));
     }
 
     /** The missing keys that a supplied one needs. */
@@ -189,11 +192,13 @@ final class EndpointKeys {
 
     /** The missing keys without which some payments are not booked. */
     List<CredentialKey> missingForBooking() {
-        List<String> warnings = englishWarnings();
-        return all().stream()
-                .filter(key ->
-                        !isSupplied(key) && warnings.stream().anyMatch(warning -> warning.startsWith(key.name() + " ")))
-                .toList();
+        return all().stream().filter(key -> requirement(key).isPresent()).toList();
+    }
+
+    Optional<BookingSettings.Required> requirement(CredentialKey key) {
+        return missingSettings().stream()
+                .filter(missing -> missing.key().equals(key.name()))
+                .findFirst();
     }
 
     /** The missing credentials of the provider's API, through which lost webhooks are found. */

@@ -30,6 +30,7 @@ import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
+import tallygate.config.Mode;
 import tallygate.config.key.Suggestion;
 import tallygate.config.source.Problem;
 import tallygate.gateway.bootstrap.factory.ProviderLoader;
@@ -108,11 +109,15 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
         var random = new SecureRandom();
         List<EndpointKeys> endpoints;
         boolean usesEmbeddedSchema;
+        Mode mode;
+        boolean hadLiveEndpoint;
         Map<String, String> monitoringUrls;
         try {
             usesEmbeddedSchema = handler.isPresent() && !installation().hasDatabaseServer() && !namesDatabaseServer();
+            mode = mode();
+            hadLiveEndpoint = Files.exists(file) && hasLiveEndpoint(mode);
             monitoringUrls = monitoringUrls();
-            endpoints = endpoints(random);
+            endpoints = endpoints(random, isProduction || mode == Mode.PRODUCTION);
         } catch (IOException e) {
             return Terminal.failToRead(err(), e);
         }
@@ -121,7 +126,7 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
         Map<EndpointKeys, ExistingEndpoint> adopted = new HashMap<>();
         for (int i = 0; i < endpoints.size(); i++) {
             EndpointKeys keys = endpoints.get(i);
-            config.addEndpoint(keys);
+            config.addEndpoint(keys, mode);
             if (isShadow) {
                 config.addLogRoute(keys.name());
             } else if (handler.isPresent()) {
@@ -145,7 +150,8 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
                             ? message("init.exists", exists.getFile())
                             : FileErrors.cannotWrite(file, e)));
         }
-        printNextSteps(config.isNew(), config.lacksPublicUrl(), usesEmbeddedSchema, endpoints, adopted);
+        printNextSteps(
+                config.isNew(), config.lacksPublicUrl(), usesEmbeddedSchema, hadLiveEndpoint, endpoints, adopted);
         return Exit.OK;
     }
 
@@ -159,15 +165,31 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
                 : Files.readAllLines(file).stream().anyMatch(line -> line.startsWith("database:"));
     }
 
+    /** In which the file will run. */
+    private Mode mode() throws IOException {
+        if (!Files.exists(file)) {
+            return installation().hasDatabaseServer() ? Mode.PRODUCTION : Mode.DEVELOPMENT;
+        }
+        if (GatewayConfig.load(file, System.getenv()) instanceof Loading.Loaded loaded) {
+            return loaded.config().mode();
+        }
+        return namesDatabaseServer() && !says("mode", "development") ? Mode.PRODUCTION : Mode.DEVELOPMENT;
+    }
+
     /** By the file's text, since this shell may lack secrets that it names. */
-    private boolean hasLiveEndpoint() {
+    private boolean says(String key, String value) {
         try {
-            return Pattern.compile("(?m)^[^#\n]*\\benvironment: *[\"']?live")
+            return Pattern.compile("(?m)^[^#\n]*\\b" + key + ": *[\"']?" + value)
                     .matcher(Files.readString(file))
                     .find();
         } catch (IOException _) {
             return false;
         }
+    }
+
+    /** In production, an endpoint is live unless it says otherwise. */
+    private boolean hasLiveEndpoint(Mode mode) {
+        return says("environment", "live") || (mode == Mode.PRODUCTION && !says("environment", "test"));
     }
 
     private URI receiver(int provider) {
@@ -201,7 +223,7 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
     }
 
-    private List<EndpointKeys> endpoints(SecureRandom random) throws IOException {
+    private List<EndpointKeys> endpoints(SecureRandom random, boolean requiresSettings) throws IOException {
         Providers providers = ProviderLoader.beside(file).providers();
         List<EndpointKeys> endpoints = new ArrayList<>();
         Set<String> unused = new TreeSet<>(settings.keySet());
@@ -218,12 +240,24 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
             throw usageError(text("init.unknown-key", String.join(", ", unused), String.join(", ", names)));
         }
         for (EndpointKeys keys : endpoints) {
-            if (isProduction) {
-                Prompts.open().ifPresent(terminal -> terminal.complete(keys));
+            if (requiresSettings) {
+                Prompts.open().ifPresent(terminal -> terminal.complete(keys, isProduction));
             }
             if (!keys.problems().isEmpty()) {
                 throw usageError(keys.provider() + ": " + String.join("; ", keys.problems()));
             }
+        }
+        List<String> missing = endpoints.stream()
+                .flatMap(keys -> keys.missingSettings().stream()
+                        .map(setting -> text(
+                                "init.required",
+                                keys.provider(),
+                                setting.key(),
+                                setting.why(Terminal.language().locale()),
+                                setting.example())))
+                .toList();
+        if (requiresSettings && !missing.isEmpty()) {
+            throw usageError(String.join("\n", missing));
         }
         return endpoints;
     }
@@ -309,16 +343,14 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
             boolean isNew,
             boolean lacksPublicUrl,
             boolean usesEmbeddedSchema,
+            boolean hadLiveEndpoint,
             List<EndpointKeys> endpoints,
             Map<EndpointKeys, ExistingEndpoint> adopted) {
         out().println(isNew ? message("init.written", file, file.resolveSibling("secrets")) : text("init.added", file));
         if (isNew && !installation().requiresApprovals()) {
             out().println(text("init.approvals-off"));
         }
-        if (!isNew
-                && !isProduction
-                && hasLiveEndpoint()
-                && endpoints.stream().noneMatch(EndpointKeys::setsLiveEnvironment)) {
+        if (hadLiveEndpoint && endpoints.stream().noneMatch(EndpointKeys::setsLiveEnvironment)) {
             out().println(text("init.test-beside-live", file));
         }
         if (lacksPublicUrl) {

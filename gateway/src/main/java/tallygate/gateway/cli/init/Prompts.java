@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tallygate.callback.provider.CredentialKey;
+import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.cli.support.TrialCredentials;
 
 /** Asks the person at the terminal for what {@code init} lacks. Secrets are not echoed. */
@@ -19,26 +20,31 @@ record Prompts(Console console) {
         return Optional.ofNullable(System.console()).filter(Console::isTerminal).map(Prompts::new);
     }
 
-    /** Asks for the missing keys that fit on one line. */
-    void complete(EndpointKeys keys) {
+    /** Asks for the missing keys that fit on one line. A trial needs only those without which it would not start. */
+    void complete(EndpointKeys keys, boolean isLive) {
         Set<CredentialKey> asked = new HashSet<>();
         // One answer can make another key necessary.
-        for (var next = next(keys, asked); next.isPresent(); next = next(keys, asked)) {
+        for (var next = next(keys, isLive, asked); next.isPresent(); next = next(keys, isLive, asked)) {
             CredentialKey key = next.get();
             asked.add(key);
-            ask(
-                            text("init.ask", keys.provider(), key.name(), keys.describe(key)),
-                            key.kind() != CredentialKey.Kind.PLAIN)
-                    .ifPresent(answer -> keys.supply(key, answer));
+            String prompt = keys.requirement(key)
+                    .map(required -> text(
+                            "init.ask-required",
+                            keys.provider(),
+                            key.name(),
+                            required.why(Terminal.language().locale()),
+                            required.example()))
+                    .orElseGet(() -> text("init.ask", keys.provider(), key.name(), keys.describe(key)));
+            ask(prompt, key.kind() != CredentialKey.Kind.PLAIN).ifPresent(answer -> keys.supply(key, answer));
         }
     }
 
-    private static Optional<CredentialKey> next(EndpointKeys keys, Set<CredentialKey> asked) {
+    private static Optional<CredentialKey> next(EndpointKeys keys, boolean isLive, Set<CredentialKey> asked) {
         return Stream.of(
-                        keys.standIns().keySet(),
+                        isLive ? keys.standIns().keySet() : Set.<CredentialKey>of(),
                         keys.missingForBinding(),
                         keys.missingForBooking(),
-                        keys.missingForRecovery())
+                        isLive ? keys.missingForRecovery() : Set.<CredentialKey>of())
                 .flatMap(Collection::stream)
                 .filter(key -> !asked.contains(key)
                         && !TrialCredentials.isPublicKey(key)

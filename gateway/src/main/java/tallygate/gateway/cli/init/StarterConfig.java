@@ -15,8 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import tallygate.callback.provider.CredentialKey;
+import tallygate.callback.provider.catalog.BookingSettings;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
+import tallygate.config.Mode;
 import tallygate.config.StatementConfig;
 import tallygate.config.source.Problem;
 import tallygate.config.text.Messages;
@@ -83,11 +85,14 @@ final class StarterConfig {
         }
     }
 
-    void addEndpoint(EndpointKeys keys) {
+    void addEndpoint(EndpointKeys keys, Mode mode) {
         String name = keys.name();
         String provider = keys.provider();
         Map<CredentialKey, String> values = keys.values();
         endpoints.append("  - name: %1$s\n    provider: %2$s\n    route: %1$s\n".formatted(name, provider));
+        if (mode == Mode.PRODUCTION && keys.setsLiveEnvironment()) {
+            values.keySet().removeIf(key -> key.name().equals("environment"));
+        }
         values.forEach(
                 (key, value) -> endpoints.append("    %s: %s\n".formatted(key.name(), written(keys, key, value))));
         endpoints.append("    # %s\n"
@@ -119,7 +124,7 @@ final class StarterConfig {
 
     private String written(EndpointKeys keys, CredentialKey key, String value) {
         String secretFile = keys.secretFile(key);
-        if (key.kind() == CredentialKey.Kind.PLAIN
+        if ((key.kind() == CredentialKey.Kind.PLAIN || value.equals(BookingSettings.DECLINED))
                 && keys.isSupplied(key)
                 && !Files.exists(file.resolveSibling(secretFile))) {
             return (value.matches("[a-z]+") ? value : ConfigFiles.scalar(value))

@@ -295,13 +295,8 @@ class InitCommandTest {
         assertThat(written().privacy().keys()).hasSize(1);
         assertThat(written().alerts().channels()).hasSize(1);
         assertThat(Files.readString(folder.resolve("tallygate.yaml")))
-                .contains(
-                        "\ndatabase:",
-                        "environment: live",
-                        "capture: automatic",
-                        "approvals: required",
-                        "trusted-proxies")
-                .doesNotContain("environment: test", "capture is not set");
+                .contains("\ndatabase:", "capture: automatic", "approvals: required", "trusted-proxies")
+                .doesNotContain("environment:", "is required");
     }
 
     @ParameterizedTest

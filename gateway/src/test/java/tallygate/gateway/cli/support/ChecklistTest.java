@@ -117,10 +117,8 @@ class ChecklistTest {
             """.formatted("5A".repeat(32));
         Result run = run(json());
 
-        assertThat(open(run)).startsWith("live-keys", "booking", "merchant-identity", "reconciliation", "encryption");
-        assertThat(run.out())
-                .contains("test keys: cards.", "adyen: capture", "No merchant-id: ipn.")
-                .doesNotContain("sk_test");
+        assertThat(open(run)).startsWith("live-keys", "reconciliation", "encryption");
+        assertThat(run.out()).contains("test keys: cards.").doesNotContain("sk_test");
     }
 
     @Test

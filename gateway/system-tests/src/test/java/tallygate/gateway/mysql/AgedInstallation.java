@@ -199,7 +199,7 @@ public final class AgedInstallation {
               - { name: stripe, provider: stripe, secrets: [%6$s, whsec_previous0123456789abcdef], route: orders }
               - { name: adyen, provider: adyen, secrets: ["%8$s"], capture: automatic, route: orders }
               - { name: wechatpay-v3, provider: wechatpay-v3, opened: 2020-01-01, api-v3-key: "%9$s", public-keys: { PUB_KEY_ID_1: "%10$s" }, route: orders }
-              - { name: alipay, provider: alipay, public-key: "%10$s", route: orders, additional-routes: [fulfil] }
+              - { name: alipay, provider: alipay, merchant-id: none, public-key: "%10$s", route: orders, additional-routes: [fulfil] }
             routes:
               orders: { effects: every-event, handler: { kind: http, url: "%7$s", secret: %6$s } }
               fulfil: { events: ["effect:paid"], handler: { kind: saga, saga: order-create } }

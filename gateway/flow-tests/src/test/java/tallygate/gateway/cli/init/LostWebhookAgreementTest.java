@@ -15,10 +15,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.callback.provider.CredentialKey;
+import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.callback.provider.query.ApiQueries;
 import tallygate.gateway.cli.TestCommands;
@@ -38,6 +41,10 @@ class LostWebhookAgreementTest {
     private static final Providers PROVIDERS = Providers.builtIn();
     private static final Set<String> NOT_NEEDED =
             Set.of("event-types", "sub-merchant-ids", "app-certificate", "certificate-download");
+
+    private static final Credentials EVERY_KIND_OF_KEY =
+            new Credentials(Stream.of("secrets", "public-key", "root-certificate")
+                    .collect(Collectors.toMap(key -> key, Credentials.Value.Text::new)));
 
     private final SecureRandom random = new SecureRandom();
     private final String rsaKey = KeyPairs.keyPair(random, "RSA", 2048).privateKey();
@@ -100,11 +107,18 @@ class LostWebhookAgreementTest {
         }
         if (provider.startsWith("wechatpay-v3")) {
             arguments.add("--set=merchant-id=1900000109");
+        } else if (provider.equals("tpay")) {
+            arguments.add("--set=merchant-id=12345");
         } else if (provider.equals("alipay")) {
             arguments.add("--set=app-id=2021000000000001");
         } else if (provider.equals("unionpay")) {
             arguments.add("--set=root-certificate="
                     + KeyPairs.selfSigned(random, "Root", Instant.now()).publicKey());
+        }
+        for (var required : PROVIDERS.missingSettings(provider, EVERY_KIND_OF_KEY)) {
+            if (arguments.stream().noneMatch(word -> word.startsWith("--set=" + required.key() + "="))) {
+                arguments.add("--set=" + required.key() + "=none");
+            }
         }
         TestCommands.Result result = TestCommands.run(arguments.toArray(String[]::new));
         assertThat(result.exit()).as(provider + ": " + result.err()).isZero();

@@ -56,13 +56,13 @@ final class Init {
     /** All of it, in the form that {@link SteppedGateway} takes, which has its own ports and database. */
     String whole(String shopUrl) {
         String listener = between(envelope, "  callbacks: {", " }").strip().replaceFirst(", bind: \"[^\"]+\"", "");
-        return "callbacks: { " + listener + " }"
+        return SteppedGateway.PRODUCTION + "callbacks: { " + listener + " }"
                 + envelope.substring(envelope.indexOf("\nendpoints:")).replace(RECEIVER, shopUrl + "/receiver");
     }
 
     /** Both endpoints feed all the routes. */
     String endpoints(List<String> routes) {
-        return "endpoints:\n"
+        return SteppedGateway.PRODUCTION + "endpoints:\n"
                 + between(envelope, "\nendpoints:\n", "\nroutes:")
                         .replaceAll(
                                 "route: \\w+",

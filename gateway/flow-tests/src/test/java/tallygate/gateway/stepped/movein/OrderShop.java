@@ -91,7 +91,8 @@ public final class OrderShop implements AutoCloseable {
         String yaml = Files.readString(file)
                 .replace(WechatPay.PLACEHOLDER_KEY_ID, WechatPay.KEY_ID)
                 .replace(", fetch: \"on\"", "");
-        config = edit.apply(yaml.substring(yaml.indexOf("\nendpoints:"), yaml.indexOf("\nalerts:")))
+        config = SteppedGateway.PRODUCTION
+                + edit.apply(yaml.substring(yaml.indexOf("\nendpoints:"), yaml.indexOf("\nalerts:")))
                 + "\nalerts: { channels: [{ name: ops, kind: webhook, url: \"RECEIVER/alerts\" }] }\n";
         return new SteppedGateway(folder, config, start);
     }

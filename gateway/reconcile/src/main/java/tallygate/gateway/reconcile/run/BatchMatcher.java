@@ -49,7 +49,7 @@ final class BatchMatcher {
         Match withOpening(Opening opening) {
             boolean isUnknown = row().kind().sign() != 0
                     && result.action() != MatchResult.Action.NOTE
-                    && listed().isEmpty()
+                    && listed().filter(LocalPayment::isEntered).isEmpty()
                     && result.taskId().isEmpty()
                     && known.voided(row()).isEmpty();
             return isUnknown && isLeftToShop(opening)

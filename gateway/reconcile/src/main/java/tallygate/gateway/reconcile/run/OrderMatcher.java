@@ -196,11 +196,6 @@ final class OrderMatcher {
                 known));
     }
 
-    /** Whether the order still accepts further payments. */
-    static boolean acceptsMorePayments(StatementRow row, RowMatcher.Context known, Instant now) {
-        return due(row, known).filter(due -> !due.isOver(now)).isPresent();
-    }
-
     /** The total that the shop has reported, or else the amount that the order's sagas have awaited. */
     private static Optional<Long> totalMinor(StatementRow row, RowMatcher.Context known) {
         return due(row, known)

@@ -124,7 +124,11 @@ final class RowMatcher {
                     ? orderProblem.filter(known.isAccepted()).orElse(new MatchResult.CallbackMissing(orderProblem))
                     : twice.orElseGet(MatchResult.Foreign::new);
         }
-        MatchResult compared = captured(row, known, local.get());
+        MatchResult compared = compare(
+                row,
+                known,
+                local.get(),
+                row.grossMinor() - known.related().parts().notCapturedMinor());
         if (compared instanceof MatchResult.OrderConflict) {
             return orderProblem.filter(known.isAccepted()).orElse(compared);
         }
@@ -141,20 +145,6 @@ final class RowMatcher {
         return known.link().disputedMinor() < row.details().disputedMinor()
                 ? Optional.of(new MatchResult.DisputeUnknown())
                 : Optional.empty();
-    }
-
-    /** Partial captures of an authorisation are summed, and more may follow. */
-    private MatchResult captured(StatementRow row, Context known, LocalPayment local) {
-        RelatedMovements.Parts parts = known.related().parts();
-        boolean isPart = local.effect().startsWith("authorised:") && parts.capturedMinor() > row.grossMinor();
-        long statementMinor = isPart ? parts.capturedMinor() : row.grossMinor() - parts.notCapturedMinor();
-        MatchResult compared = compare(row, known, local, statementMinor);
-        return compared instanceof MatchResult.AmountShort
-                        && local.effect().startsWith("authorised:")
-                        && OrderMatcher.acceptsMorePayments(row, known, now)
-                ? new MatchResult.SplitIncomplete(
-                        Optional.of(local.id()), local.amountMinor().orElse(0), statementMinor)
-                : compared;
     }
 
     private MatchResult matched(StatementRow row, Context known, TaskId task) {
@@ -217,7 +207,7 @@ final class RowMatcher {
     private MatchResult reversed(StatementRow row, Context known) {
         Optional<LocalPayment> reversal = known.link().task();
         if (reversal.isPresent()) {
-            return state(reversal.get());
+            return state(row, reversal.get());
         }
         Optional<LocalPayment> payment = original(row, known);
         if (payment.isEmpty()) {
@@ -278,8 +268,8 @@ final class RowMatcher {
     }
 
     private static MatchResult compare(StatementRow row, Context known, LocalPayment local, long statementMinor) {
-        if (local.amountMinor().isEmpty() || local.currency().isEmpty()) {
-            return state(local);
+        if (local.amountMinor().isEmpty() || local.currency().isEmpty() || local.is(EffectKind.AUTHORISED)) {
+            return state(row, local);
         }
         long minor = local.amountMinor().getAsLong();
         if (!local.currency().equals(row.currency()) || isOtherUnit(minor, statementMinor)) {
@@ -291,7 +281,7 @@ final class RowMatcher {
         if (statementMinor > minor) {
             return new MatchResult.AmountOver(local.id(), minor);
         }
-        return orderConflict(row, known, local).orElseGet(() -> state(local));
+        return orderConflict(row, known, local).orElseGet(() -> state(row, local));
     }
 
     /**
@@ -312,9 +302,12 @@ final class RowMatcher {
                 : Optional.of(new MatchResult.OrderConflict(local.id(), local.bizId(), listed));
     }
 
-    private static MatchResult state(LocalPayment local) {
+    private static MatchResult state(StatementRow row, LocalPayment local) {
         return switch (local.status()) {
-            case SUCCESS, COMPENSATED -> new MatchResult.Matched(local.id());
+            case SUCCESS, COMPENSATED ->
+                local.isEntered() || row.grossMinor() == 0
+                        ? new MatchResult.Matched(local.id())
+                        : new MatchResult.Contradiction(Sentence.of("contradiction.no-entry"));
             case FAILED -> new MatchResult.TaskFailed(local.id());
             case PENDING, PROCESSING -> new MatchResult.TaskOpen(local.id());
         };

@@ -14,6 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.AgreedFee;
 import tallygate.gateway.reconcile.SampleAccounts;
@@ -76,7 +79,7 @@ class FormatSpecificResultsTest extends ReconcileRig {
 
     @Test
     void reportsAPayoutGapUntilTheReportIsCorrected() throws Exception {
-        task("adyen-eu", "authorised:PSP1", "PG-1", 4_990, "EUR");
+        task("adyen-eu", "paid:PSP1", "PG-1", 4_990, "EUR");
         Account adyen = of("adyen-eu", ProviderFormat.ADYEN, Optional.empty());
         String settled = "Co,PSP1,PG-1,2026-05-01 10:11:12,UTC,Settled,MOD1,EUR,,49.90,EUR,,49.21,0.69,77\n";
         String paidOut = "Co,,,2026-05-03 02:00:00,UTC,MerchantPayout,TX77,,,,EUR,49.00,,,77\n";
@@ -89,9 +92,52 @@ class FormatSpecificResultsTest extends ReconcileRig {
         assertThat(discrepancies()).as("the row that was missing explains it").isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {4_990, 2_000, 9_000})
+    void aSettledRowMatchesNoAuthorisationUntilItsCaptureIsBooked(long authorised) throws Exception {
+        task("adyen-eu", "authorised:PSP1", "PG-1", authorised, "EUR");
+        Account adyen = of("adyen-eu", ProviderFormat.ADYEN, Optional.empty());
+        String settled = "Co,PSP1,PG-1,2026-05-02 10:11:12,UTC,Settled,MOD1,EUR,,49.90,EUR,,49.21,0.69,77\n";
+
+        assertThat(run(adyen, DAY, ADYEN_HEADER + settled).rows()).isEqualTo(Map.of("contradiction", 1L));
+        assertThat(discrepancies()).singleElement().asString().startsWith("contradiction");
+
+        task("adyen-eu", "captured:MOD1", "PG-1", 4_990, "EUR");
+        assertThat(reconciliation().run(adyen, DAY, false).rows()).isEqualTo(Map.of("matched", 1L));
+        assertThat(discrepancies()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            nullValues = "null",
+            value = {"null, 1000, 2", "null, null, 2", "null, 1000, 4", "own:paid:t1, null, 2"})
+    void aRowMatchesNoFinishedDeliveryThatBookedNothing(String effect, Long minor, int status) throws Exception {
+        rig().execute(("INSERT INTO async_task (source, endpoint, provider, route, biz_type, biz_id, event_id,"
+            + " provider_txn_id, amount_minor, currency, effect_key, status, payload) VALUES ('own', 'shop', 'any',"
+            + " 'orders', 'payment', 'PG-1', 'e-1', 't1', %s, 'EUR', %s, %d, '{}')")
+                .formatted(minor, effect == null ? "NULL" : "'" + effect + "'", status));
+        var mapping = new CsvMapping(
+                Map.of("transaction", "id", "order", "order", "time", "at", "amount", "amount"),
+                Map.of(),
+                CsvMapping.Unit.MINOR,
+                "EUR",
+                StandardCharsets.UTF_8,
+                ',',
+                "",
+                ZoneOffset.UTC);
+
+        RunReport report = run(
+                of("own", new StatementFormat.Mapped(mapping), Optional.empty()),
+                DAY,
+                "id,order,at,amount\nt1,PG-1,2026-05-02T09:00:12Z,1000\n");
+
+        assertThat(report.rows()).isEqualTo(Map.of("contradiction", 1L));
+    }
+
     @Test
     void sumsPartialAdyenCaptures() throws Exception {
-        task("adyen-eu", "authorised:PSP1", "PG-1", 4_000, "EUR");
+        task("adyen-eu", "captured:MOD1", "PG-1", 2_000, "EUR");
+        task("adyen-eu", "captured:MOD2", "PG-1", 2_000, "EUR");
         Account adyen = of("adyen-eu", ProviderFormat.ADYEN, Optional.empty());
         String part = "Co,PSP1,PG-1,2026-05-01 10:11:12,UTC,Settled,MOD%d,EUR,,20.00,EUR,,20.00,,77\n";
         String refund = "Co,PSP1,PG-1,2026-05-01 11:11:12,UTC,Refunded,MOD9,EUR,30.00,,EUR,30.00,,,77\n";

@@ -68,7 +68,7 @@ class RowMatcherTest {
                 status,
                 false,
                 false,
-                Optional.empty(),
+                Optional.of(Instant.parse("2026-05-02T01:00:00Z")).filter(_ -> !effect.isEmpty()),
                 LocalPayment.Evidence.EVENT);
     }
 
@@ -140,9 +140,9 @@ class RowMatcherTest {
     }
 
     @Test
-    void matchesByOrderAndTransactionWithoutAnEffectKey() {
+    void findsATaskWithoutAnEffectKeyByOrderAndTransaction() {
         LocalPayment same = local("", 100, "CNY", TaskStatus.SUCCESS);
-        assertThat(judge.match(paid(100), known(NOTHING, same))).isEqualTo(new MatchResult.Matched(TASK));
+        assertThat(judge.match(paid(100), known(NOTHING, same))).isInstanceOf(MatchResult.Contradiction.class);
         StatementRow second = row(RowKind.PAY, new RowIds("T2", "", "PG-1", "", List.of("paid:T2")), 100);
         assertThat(judge.match(second, known(NOTHING, same))).isEqualTo(new MatchResult.CallbackMissing());
     }
