@@ -21,7 +21,7 @@ server:
       line-bytes-max: 4KiB
       header-bytes-max: 8KiB
       header-count-max: 64
-      body-bytes-max: 256KiB
+      body-bytes-max: 1MiB
       body-bytes-in-flight-max: 64MiB
       in-flight-max: 4096
       connections-max: 10000
@@ -235,14 +235,14 @@ asking:
 statements:
   shop-wechat:
     format: wechat
-    merchants: ["1900000109"]
+    merchants: ["1900000109"]                  # default: the merchant-id of the endpoints
     zone: Asia/Shanghai
     pool-bills: 3
     order-prefix: "PG-"
     recover: ask
     recover-max: 100
     folder: ./statements/shop-wechat
-    fetch: "on"
+    fetch: "on"                                # default: on, unless there is a folder
     fetch-after: 10h
     fetch-days: 7
     discrepancies-max: 1000

@@ -27,7 +27,7 @@ public record SizeLimits(
     private static final Key<Integer> HEADER_COUNT =
             Key.of("size-limits.header-count-max", Kinds.integer(8, 1000)).or("64");
     private static final Key<Size> BODY_BYTES =
-            Key.of("size-limits.body-bytes-max", Kinds.size("1KiB", "16MiB")).or("256KiB");
+            Key.of("size-limits.body-bytes-max", Kinds.size("1KiB", "16MiB")).or("1MiB");
     private static final Key<Size> BODY_BYTES_IN_FLIGHT = Key.of(
                     "size-limits.body-bytes-in-flight-max", Kinds.size("1MiB", "16GiB"))
             .or("64MiB");

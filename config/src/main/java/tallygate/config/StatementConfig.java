@@ -21,6 +21,7 @@ import tallygate.config.value.UnfitException;
  * Reconciliation settings for one provider account.
  *
  * @param merchants empty accepts any merchant number
+ * @param statesMerchants false if the endpoints' merchants apply instead
  * @param zone empty uses the format's default
  * @param poolBills statements that may omit a payment before it is reported; empty uses the format's default
  * @param folder the watched folder, if any
@@ -32,6 +33,7 @@ public record StatementConfig(
         String account,
         String format,
         List<String> merchants,
+        boolean statesMerchants,
         Optional<ZoneId> zone,
         Optional<Integer> poolBills,
         String orderPrefix,
@@ -61,10 +63,16 @@ public record StatementConfig(
     /**
      * Statement downloads.
      *
+     * @param isOn statements are downloaded if an endpoint has the keys
+     * @param isStated the configuration sets {@code fetch}
      * @param after the delay from the end of the day; empty uses the provider's default
      * @param days how far back missing statements are fetched
      */
-    public record Fetch(boolean isOn, Optional<Duration> after, int days) {}
+    public record Fetch(boolean isOn, boolean isStated, Optional<Duration> after, int days) {
+        public boolean isRequested() {
+            return isOn && isStated;
+        }
+    }
 
     /**
      * The agreed fees.
@@ -79,7 +87,7 @@ public record StatementConfig(
 
     private static final Key<String> FORMAT = Key.of("statement.format", Kinds.choice(FORMATS));
     private static final Key<List<String>> MERCHANTS =
-            Key.of("statement.merchants", Kinds.list(Kinds.line(100), 0, 100)).or("[]");
+            Key.optional("statement.merchants", Kinds.list(Kinds.line(100), 0, 100));
     private static final Key<ZoneId> ZONE = Key.optional(
             "statement.zone",
             Kinds.text(StatementConfig::zone, ZoneId::getId, Words.of("statement.zone.format"), "^.+$"));
@@ -93,8 +101,7 @@ public record StatementConfig(
             "statement.folder",
             Kinds.text(StatementConfig::folder, Path::toString, Words.of("statement.folder.format"), "^.+$"));
 
-    private static final Key<String> FETCH =
-            Key.of("statement.fetch", Kinds.choice(List.of("on", "off"))).or("off");
+    private static final Key<String> FETCH = Key.optional("statement.fetch", Kinds.choice(List.of("on", "off")));
     private static final Key<Duration> FETCH_AFTER = Key.optional("statement.fetch-after", Kinds.duration("0s", "3d"));
     private static final Key<Integer> FETCH_DAYS =
             Key.of("statement.fetch-days", Kinds.integer(1, 90)).or("7");
@@ -156,10 +163,6 @@ public record StatementConfig(
                             Group.of("statements.ACCOUNT.journal", "journal.section")
                                     .plus(JOURNAL)));
 
-    public StatementConfig {
-        merchants = List.copyOf(merchants);
-    }
-
     static Optional<StatementConfig> from(String account, Section section) {
         Optional<String> format = section.required(FORMAT);
         boolean isCsv = format.equals(Optional.of("csv"));
@@ -168,15 +171,17 @@ public record StatementConfig(
         }
         Optional<CsvConfig> csv =
                 isCsv && section.isWritten("csv") ? Optional.of(section.one("csv", CsvConfig::from)) : Optional.empty();
-        List<String> merchants = section.value(MERCHANTS);
+        Optional<List<String>> merchants = section.optional(MERCHANTS);
         Optional<ZoneId> zone = section.optional(ZONE);
         Optional<Integer> poolBills = section.optional(POOL_BILLS);
         String orderPrefix = section.optional(ORDER_PREFIX).orElse("");
         Recover recover = section.value(RECOVER);
         int recoverMax = section.value(RECOVER_MAX);
         Optional<Path> folder = section.optional(FOLDER);
+        Optional<String> stated = section.optional(FETCH);
+        boolean isFetched = stated.map("on"::equals).orElse(folder.isEmpty() && !isCsv);
         Fetch fetch =
-                new Fetch(section.value(FETCH).equals("on"), section.optional(FETCH_AFTER), section.value(FETCH_DAYS));
+                new Fetch(isFetched, stated.isPresent(), section.optional(FETCH_AFTER), section.value(FETCH_DAYS));
         int discrepanciesMax = section.value(DISCREPANCIES_MAX);
         Fees fees = new Fees(section.optional(FEE_PERCENT), section.value(FEE_FIXED));
         Reading reading = new Reading(
@@ -194,7 +199,8 @@ public record StatementConfig(
         return format.map(word -> new StatementConfig(
                 account,
                 word,
-                merchants,
+                List.copyOf(merchants.orElse(List.of())),
+                merchants.isPresent(),
                 zone,
                 poolBills,
                 orderPrefix,

@@ -73,7 +73,8 @@ class ContractExampleTest {
                                 .containsExactly("whsec_stripe"));
         EndpointConfig wechat = config.endpoints().get(1);
         assertThat(wechat.account()).isEqualTo("shop-wechat");
-        assertThat(wechat.credentials().values().keySet()).containsExactly("api-v3-key", "public-keys", "merchant-id");
+        assertThat(wechat.credentials().values().keySet())
+                .containsExactly("api-v3-key", "public-keys", "merchant-id", "environment");
         assertThat(wechat.credentials().value("public-keys"))
                 .get()
                 .isInstanceOfSatisfying(

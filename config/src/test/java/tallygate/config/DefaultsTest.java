@@ -96,7 +96,7 @@ class DefaultsTest {
                         "sagas.report-at = [01:00, 13:00]",
                         "server.callbacks.bind = 0.0.0.0:8080",
                         "server.callbacks.limits.body-bytes-in-flight-max = 64MiB",
-                        "server.callbacks.limits.body-bytes-max = 256KiB",
+                        "server.callbacks.limits.body-bytes-max = 1MiB",
                         "server.callbacks.limits.body-rate-min = 512B",
                         "server.callbacks.limits.body-timeout = 10s",
                         "server.callbacks.limits.connection-age-max = 5m",

@@ -13,7 +13,7 @@ class IneffectiveKeysTest {
         alerts: {channels: [{name: a, kind: wecom, url: "https://h/x", to: [a@b.c]}]}   | unless kind is email
         alerts: {channels: [{name: a, kind: webhook, url: "https://h/x", secret: "!"}]} | should be whsec_
         statements: {shop: {format: stripe, fee-fixed: 30}}                             | without fee-percent
-        statements: {shop: {format: stripe, fetch-days: 3}}                             | unless fetch is on
+        statements: {shop: {format: stripe, fetch: off, fetch-days: 3}}                             | unless fetch is on
         statements: {shpo: {format: stripe}}                                            | not an account of any endpoint
         database: {url: "jdbc:mysql://h/d?useServerPrepStmts=false", username: u}       | useserverprepstmts are ignored
         """)

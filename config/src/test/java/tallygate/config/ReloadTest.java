@@ -53,7 +53,7 @@ class ReloadTest {
     void separatesLiveAndRestartChanges() {
         Reloading.Ready ready = ready(RUNNING, """
             server:
-              callbacks: { bind: "127.0.0.1:2", proxy-protocol: optional, trusted-proxies: [10.0.0.0/8, 1.1.1.1], limits: { body-bytes-max: 1MiB } }
+              callbacks: { bind: "127.0.0.1:2", proxy-protocol: optional, trusted-proxies: [10.0.0.0/8, 1.1.1.1], limits: { body-bytes-max: 2MiB } }
               drain: { wait: 20s }
             database: { pool-size: 20 }
             data-dir: /other
@@ -86,7 +86,7 @@ class ReloadTest {
                         "routes.q.handler.kind: now log",
                         "routes.r.concurrency: 64 -> 3",
                         "routes.r.handler.url: http://a/ -> http://b/",
-                        "server.callbacks.limits.body-bytes-max: 256KiB -> 1MiB",
+                        "server.callbacks.limits.body-bytes-max: 1MiB -> 2MiB",
                         "server.callbacks.trusted-proxies: [10.0.0.0/8] -> [10.0.0.0/8, 1.1.1.1/32]",
                         "server.drain.wait: 10s -> 20s");
         assertThat(ready.plan().toString()).doesNotContain("s3cret");

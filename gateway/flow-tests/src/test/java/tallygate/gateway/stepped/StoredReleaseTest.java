@@ -123,6 +123,9 @@ class StoredReleaseTest {
     void everythingOpensWholeAndUnfinishedWorkGoesOn() throws Exception {
         everythingIsAsItWasLeft();
         everyPageOpens();
+        assertThat(gateway.number("SELECT COUNT(*) FROM retention_mark WHERE name = 'default-fetch'"))
+                .as("the upgrade's time, before which no statement is fetched by default")
+                .isOne();
         var checked = gateway.command("check-config", "--connect");
         assertThat(checked.exit()).as(checked.out() + checked.err()).isZero();
 

@@ -90,6 +90,15 @@ public interface StatementStore {
         public boolean isStatementOfDay() {
             return isImported && !isFund() && coversDay;
         }
+
+        /** Whether the files of a day list all its movements. One of payments only needs one of refunds beside it. */
+        public static boolean listEverything(Collection<StoredFile> files) {
+            boolean hasRefunds =
+                    files.stream().anyMatch(file -> file.isImported && file.contents.contains(Contents.REFUNDS));
+            return files.stream()
+                    .anyMatch(file ->
+                            file.isStatementOfDay() && (hasRefunds || !file.contents.contains(Contents.PAYMENTS_ONLY)));
+        }
     }
 
     /**

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.callback.provider.BoundProvider;
+import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.StatementSource;
@@ -144,7 +145,7 @@ public final class ConfiguredAccounts {
     /** Accounts with {@code fetch: on} for which nothing can be downloaded. */
     public List<String> unfetchableAccounts() {
         return config.get().statements().values().stream()
-                .filter(statement -> statement.fetch().isOn())
+                .filter(statement -> statement.fetch().isRequested())
                 .map(StatementConfig::account)
                 .filter(account -> feed(account).isEmpty())
                 .toList();
@@ -164,7 +165,11 @@ public final class ConfiguredAccounts {
         }
         StatementConfig.Fetch fetch = statement.fetch();
         return Optional.of(new StatementFetcher.Feed(
-                account.get(), source.get(), fetch.after().orElse(source.get().readyAfter()), fetch.days()));
+                account.get(),
+                source.get(),
+                fetch.after().orElse(source.get().readyAfter()),
+                fetch.days(),
+                fetch.isRequested()));
     }
 
     Optional<Account.Target> endpoint(String name) {
@@ -221,7 +226,7 @@ public final class ConfiguredAccounts {
                 statement.account(),
                 format,
                 zone(statement),
-                Set.copyOf(statement.merchants()),
+                Set.copyOf(statement.statesMerchants() ? statement.merchants() : merchantIds(targets)),
                 new Account.Rules(
                         statement.orderPrefix(),
                         statement.poolBills().orElse(format.poolBills()),
@@ -276,6 +281,15 @@ public final class ConfiguredAccounts {
                 capture.size() == 1 ? capture.getFirst() : "",
                 reading.nonPaymentKinds(),
                 reading.currency());
+    }
+
+    /** Without those of test endpoints, so that UnionPay's test merchants are still set aside. */
+    private List<String> merchantIds(List<Account.Target> endpoints) {
+        return endpoints.stream()
+                .flatMap(target -> bindings.get().provider(target.endpoint()).stream())
+                .filter(provider -> provider.environment() != EndpointOptions.Environment.TEST)
+                .flatMap(provider -> provider.merchantIds().stream())
+                .toList();
     }
 
     private List<String> endpointSetting(String account, String key) {

@@ -78,11 +78,17 @@ public final class StatementFolderJob {
             if (statement.folder().isPresent() && account.isPresent()) {
                 scanFolder(statement.folder().get(), account.get());
             }
-            if (account.isPresent()
-                    && (statement.folder().isPresent() || statement.fetch().isOn())) {
+            if (account.isPresent() && isExpected(statement)) {
                 alertIfLate(account.get());
             }
         }
+    }
+
+    /** Downloads by default are expected only once one has succeeded, since the account may lack the keys or rights. */
+    private boolean isExpected(StatementConfig statement) {
+        return statement.folder().isPresent()
+                || statement.fetch().isRequested()
+                || (statement.fetch().isOn() && stores.reconcile().fetches().hasFetched(statement.account()));
     }
 
     private void scanFolder(Path folder, Account account) throws InterruptedException {
@@ -257,8 +263,8 @@ public final class StatementFolderJob {
         Instant now = runtime.clock().instant();
         LocalDate due =
                 LocalDate.ofInstant(now.minus(DUE_AFTER), account.zone()).minusDays(1);
-        boolean isThere = stores.reconcile().statements().files(account.source(), due).stream()
-                .anyMatch(StoredFile::isStatementOfDay);
+        boolean isThere =
+                StoredFile.listEverything(stores.reconcile().statements().files(account.source(), due));
         if (isThere || due.isBefore(firstDay(account))) {
             runtime.alerts().resolve(AlertKind.STATEMENT_LATE, account.source());
         } else {

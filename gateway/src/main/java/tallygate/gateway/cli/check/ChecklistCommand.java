@@ -8,10 +8,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tallygate.callback.Sentence;
 import tallygate.config.text.Language;
 import tallygate.gateway.audit.AuditChainStore;
 import tallygate.gateway.bootstrap.factory.AlertChannelFactory;
@@ -26,6 +28,7 @@ import tallygate.gateway.identity.User;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.mysql.check.Evidence;
 import tallygate.gateway.payment.BookingContext;
+import tallygate.gateway.reconcile.imports.StatementFetcher;
 
 /** Runs the go-live checks against the configuration and the database. */
 @Command(name = "checklist", mixinStandardHelpOptions = true)
@@ -68,8 +71,14 @@ public final class ChecklistCommand extends BaseCommand implements Callable<Inte
         Evidence evidence = database.stores().evidence(Clock.systemUTC());
         AuditChainStore chain = database.stores().auditChain();
         var audit = new CallbackChecks.Audit(chain.verify(), chain.unexplained(UNEXPLAINED_MAX));
-        List<Checkpoint> points =
-                new ArrayList<>(new PaymentChecks(database.config(), database.bindings(), attested).evaluate());
+        StatementFetcher fetcher = database.reconciliation().fetcher();
+        Map<String, Sentence> refusedDownloads = new TreeMap<>();
+        database.accounts()
+                .feeds()
+                .forEach(feed -> fetcher.refusal(feed)
+                        .ifPresent(why -> refusedDownloads.put(feed.account().source(), why)));
+        List<Checkpoint> points = new ArrayList<>(
+                new PaymentChecks(database.config(), database.bindings(), refusedDownloads, attested).evaluate());
         points.add(
                 new ReceiverChecks(database.config(), database.bindings()).checkpoint(attested, database::lacksSecret));
         points.add(BookedChecks.routes(database.config(), database.stores().balances(BookingContext.NONE)));

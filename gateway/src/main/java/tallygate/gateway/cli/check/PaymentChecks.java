@@ -3,6 +3,7 @@ package tallygate.gateway.cli.check;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import tallygate.callback.Sentence;
 import tallygate.config.Credential;
 import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
@@ -17,9 +18,16 @@ import tallygate.gateway.reconcile.books.Coverage;
 final class PaymentChecks {
     private final GatewayConfig config;
     private final EndpointBindings bindings;
+    private final Map<String, Sentence> refusedDownloads;
     private final Map<String, String> attested;
 
-    PaymentChecks(GatewayConfig config, EndpointBindings bindings, Map<String, String> attested) {
+    /** @param refusedDownloads by account, why its key may not download statements */
+    PaymentChecks(
+            GatewayConfig config,
+            EndpointBindings bindings,
+            Map<String, Sentence> refusedDownloads,
+            Map<String, String> attested) {
+        this.refusedDownloads = refusedDownloads;
         this.config = config;
         this.bindings = bindings;
         this.attested = attested;
@@ -51,25 +59,28 @@ final class PaymentChecks {
                 : "";
     }
 
-    /** Also names the movements for which a provider sends no webhook. */
+    /** Also says why downloads are refused, and names the movements for which a provider sends no webhook. */
     private Checkpoint reconciliation() {
         var lostWebhooks = new LostWebhooksFactory(config, bindings);
         Checkpoint checked = check(
                 "reconciliation",
                 endpoints(endpoint -> !config.statements().containsKey(endpoint.account())
+                        || refusedDownloads.containsKey(endpoint.account())
                         || lostWebhooks.ofAccount(endpoint.account()).detection() == Coverage.Detection.NONE));
         var evidence = new BilingualText(
-                checked.evidence().english() + unreportedMovements("en"),
-                checked.evidence().chinese() + unreportedMovements("zh"));
+                checked.evidence().english() + notes(Language.ENGLISH),
+                checked.evidence().chinese() + notes(Language.CHINESE));
         return new Checkpoint(checked.key(), checked.point(), checked.verdict(), evidence, checked.remedy());
     }
 
-    private String unreportedMovements(String language) {
+    private String notes(Language language) {
         var text = new StringBuilder();
+        refusedDownloads.forEach((account, why) -> text.append(" [%s] %s".formatted(account, why.in(language))));
         for (EndpointConfig endpoint : config.endpoints()) {
             bindings.providers()
                     .notes(endpoint.provider())
-                    .map(notes -> notes.text("reconciliation-only", language))
+                    .map(notes ->
+                            notes.text("reconciliation-only", language.locale().getLanguage()))
                     .filter(note -> !note.isEmpty())
                     .ifPresent(note -> text.append(" [")
                             .append(endpoint.name())

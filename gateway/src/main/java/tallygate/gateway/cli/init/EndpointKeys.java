@@ -183,13 +183,6 @@ final class EndpointKeys {
                 : List.of();
     }
 
-    /** Whether statements can be downloaded, and nothing else would find a lost webhook. */
-    boolean needsFetchedStatements() {
-        return bound().filter(bound ->
-                        bound.statementSource().isPresent() && bound.eventList().isEmpty())
-                .isPresent();
-    }
-
     /** The missing keys without which some payments are not booked. */
     List<CredentialKey> missingForBooking() {
         return all().stream().filter(key -> requirement(key).isPresent()).toList();

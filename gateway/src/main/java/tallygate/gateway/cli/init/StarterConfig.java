@@ -114,9 +114,6 @@ final class StarterConfig {
         };
         if (!StatementConfig.FORMATS.contains(format) || format.equals("csv")) {
             statements.append("  # %s: %s\n".formatted(name, text("init.comment.no-statement")));
-        } else if (installation.isProduction() && keys.needsFetchedStatements()) {
-            statements.append(
-                    "  %s: { format: %s, fetch: \"on\" }  # %s\n".formatted(name, format, text("init.comment.fetch")));
         } else {
             statements.append("  %s: { format: %s }  # %s\n".formatted(name, format, text("init.comment.statement")));
         }

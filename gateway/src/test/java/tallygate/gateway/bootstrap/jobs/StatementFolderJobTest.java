@@ -54,12 +54,16 @@ class StatementFolderJobTest {
     }
 
     private void round(MySqlStores stores) throws Exception {
+        round(stores, ", folder: \"" + folder + "\"");
+    }
+
+    private void round(MySqlStores stores, String keys) throws Exception {
         Loading.Loaded loaded = (Loading.Loaded) GatewayConfig.parse("""
             mode: development
             endpoints: [{ name: shop, provider: stripe, secrets: ["whsec_c2VjcmV0c2VjcmV0c2VjcmV0"], route: orders }]
             routes: { orders: { handler: { kind: http, url: "http://127.0.0.1:9/x" } } }
-            statements: { shop: { format: stripe, folder: "%s" } }
-            """.formatted(folder), folder, Map.of());
+            statements: { shop: { format: stripe%s } }
+            """.formatted(keys), folder, Map.of());
         EndpointBindings bindings = EndpointBindings.of(
                 loaded.config().endpoints(), tallygate.callback.provider.catalog.Providers.builtIn());
         RuntimeContext runtime = new RuntimeContext(
@@ -149,6 +153,25 @@ class StatementFolderJobTest {
             now = Instant.parse("2026-05-03T14:01:00Z");
             round(stores);
             assertThat(alerts).contains("resolved statement-late");
+        }
+    }
+
+    @Test
+    void aStatementThatIsFetchedByDefaultIsLateOnlyAfterOneHasCome() throws Exception {
+        var database = TestDatabases.embedded();
+        try (MySqlStores stores = database.open(MySqlStores::new);
+                Connection connection = database.connect();
+                Statement sql = connection.createStatement()) {
+            now = Instant.parse("2026-05-03T13:59:00Z");
+            round(stores);
+            sql.execute("UPDATE event_gap_mark SET configured_at = '2026-04-01 12:00:00'");
+            alerts.clear();
+            round(stores, "");
+            assertThat(alerts).isEmpty();
+
+            sql.execute("INSERT INTO statement_fetch (source, bill_day, status) VALUES ('shop', '2026-04-30', 1)");
+            round(stores, "");
+            assertThat(alerts).containsExactly("statement-late the statement of 2026-05-01 has not arrived");
         }
     }
 

@@ -91,9 +91,7 @@ class DocumentedConfigurationTest {
         TestCommands.Result checked = TestCommands.run("check-config", config.toString());
         assertThat(checked.exit()).as("%s%s", checked.out(), checked.err()).isZero();
         assertThat(checked.out() + checked.err()).doesNotContain("warning");
-        assertThat(config)
-                .content()
-                .contains("\"PUB_KEY_ID_0119\":", "format: wechat, fetch: \"on\"", "format: alipay, fetch: \"on\"");
+        assertThat(config).content().contains("\"PUB_KEY_ID_0119\":", "format: wechat }", "format: alipay }");
     }
 
     private static void bash(Path directory, String script) throws IOException, InterruptedException {

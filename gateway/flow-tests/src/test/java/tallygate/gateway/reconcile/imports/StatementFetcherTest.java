@@ -25,6 +25,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.callback.Sentence;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StatementSource;
@@ -70,6 +72,7 @@ class StatementFetcherTest {
     private final List<String> alerts = new ArrayList<>();
     private String format = "stripe";
     private String watched = "";
+    private String fetch = ", fetch: \"on\", fetch-days: 1";
     private Instant now = Instant.parse("2026-05-03T13:00:00Z");
 
     @BeforeEach
@@ -90,6 +93,7 @@ class StatementFetcherTest {
         }
         change("INSERT INTO event_gap_mark (source, confirmed_until, configured_at, awaits_switch) VALUES ('shop',"
                 + " '1970-01-01', '2026-01-01', FALSE)");
+        change("DELETE FROM retention_mark WHERE name = 'default-fetch'");
     }
 
     @AfterEach
@@ -138,8 +142,8 @@ class StatementFetcherTest {
                 api-url: "%s"
                 route: orders
             routes: { orders: { handler: { kind: http, url: "http://127.0.0.1:9/x" } } }
-            statements: { shop: { format: %s, fetch: "on", fetch-days: 1%s } }
-            """.formatted(folder, stripe.url(), format, watched);
+            statements: { shop: { format: %s%s%s } }
+            """.formatted(folder, stripe.url(), format, fetch, watched);
     }
 
     private GatewayConfig config() {
@@ -282,7 +286,7 @@ class StatementFetcherTest {
             }
         };
         format = "wechat";
-        var feed = new StatementFetcher.Feed(accounts().account("shop").orElseThrow(), bills, Duration.ZERO, 2);
+        var feed = new StatementFetcher.Feed(accounts().account("shop").orElseThrow(), bills, Duration.ZERO, 2, true);
 
         for (int download = 0; download < 4; download++) {
             factory().fetcher().round(List.of(feed));
@@ -294,6 +298,101 @@ class StatementFetcherTest {
                     .extracting(file -> file.format() + " " + file.rowsNew())
                     .containsExactly("wechat 0", day.equals(DAY) ? "wechat-fund 1" : "wechat-fund 0");
         }
+    }
+
+    private List<LocalDate> queuedDays() {
+        return stores.reconcile().fetches().wanted("shop").stream()
+                .map(view -> view.item().day())
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        stripe | ''                            | 7
+        stripe | , fetch: "off"                | 0
+        stripe | , folder: bills               | 0
+        stripe | , folder: bills, fetch: "on"  | 7
+        csv    | , csv: { transaction: id, time: at, amount: amount, currency: EUR } | 0
+        """)
+    void fetchesByDefaultUnlessTheFilesComeAnotherWay(String ofFiles, String keys, int days) throws Exception {
+        format = ofFiles;
+        fetch = keys;
+        made("pending");
+
+        round();
+
+        assertThat(queuedDays()).hasSize(days);
+    }
+
+    @Test
+    void anAccountWithoutKeysForDownloadsIsReportedOnlyIfFetchIsOn() {
+        for (String keys : List.of("", ", fetch: \"on\"")) {
+            fetch = keys;
+            var config = ((Loading.Loaded) GatewayConfig.parse(yaml().replace("api-key: rk_1", ""), folder, Map.of()))
+                    .config();
+            var accounts = new ConfiguredAccounts(
+                    () -> config, () -> EndpointBindings.of(config.endpoints(), Providers.builtIn()));
+
+            assertThat(accounts.unfetchableAccounts()).hasSize(keys.isEmpty() ? 0 : 1);
+        }
+    }
+
+    @Test
+    void anUpgradeFetchesEarlierDaysOnlyOnRequest() throws Exception {
+        change("INSERT INTO retention_mark (name, next_step_time) VALUES ('default-fetch', '2026-05-01 23:00:00')");
+        fetch = "";
+        made("pending");
+        round();
+        assertThat(queuedDays()).containsExactly(DAY.minusDays(1), DAY);
+
+        fetch = ", fetch: \"on\"";
+        round();
+        assertThat(queuedDays()).hasSize(7);
+    }
+
+    private String checklist() throws IOException {
+        var settings = database.settings();
+        Path file = Files.writeString(
+                folder.resolve("tallygate.yaml"),
+                yaml()
+                        + "database: { url: '%s', username: %s, password: '%s' }"
+                                .formatted(settings.url(), settings.username(), settings.password()));
+        return TestCommands.run("checklist", "--config=" + file).out();
+    }
+
+    @Test
+    void byDefaultAKeyThatCouldNeverDownloadShowsOnlyInTheChecklist() throws Exception {
+        fetch = ", fetch-days: 1";
+        assertThat(checklist()).contains("[passed] reconciliation");
+        stripe.knows(RUNS, 403, "{}");
+        for (int attempt = 0; attempt < 4; attempt++) {
+            round();
+            due();
+        }
+        assertThat(alerts).noneMatch(alert -> alert.startsWith("statement-"));
+        assertThat(checklist()).contains("[failed] reconciliation", "[shop] ", "403");
+
+        made("succeeded");
+        stripe.knows("/v1/files/1/contents", 200, CSV);
+        round();
+        assertThat(seen().state()).isEqualTo("taken");
+
+        stripe.knows(RUNS, 403, "{}");
+        now = now.plus(Duration.ofDays(1));
+        round();
+        assertThat(alerts).as("it has worked").anyMatch(alert -> alert.startsWith("statement-not-fetched"));
+    }
+
+    @Test
+    void byDefaultAnOutageIsReportedFromTheStart() throws Exception {
+        fetch = ", fetch-days: 1";
+        stripe.knows(RUNS, 503, "{}");
+        for (int attempt = 0; attempt < 3; attempt++) {
+            round();
+            due();
+        }
+
+        assertThat(alerts).anyMatch(alert -> alert.startsWith("statement-not-fetched"));
     }
 
     @Test

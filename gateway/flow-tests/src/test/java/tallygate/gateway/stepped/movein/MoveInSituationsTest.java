@@ -312,7 +312,7 @@ class MoveInSituationsTest extends MovedInShop {
     @ValueSource(strings = {"no sale", "a sale", "a lost sale"})
     void aBillThatDoesNotExistAfterTwoDaysMeansAnEmptyDayUnlessTheLedgerHasMoney(String history) throws Exception {
         var alipay = new Alipay(Alipay.Product.WEB);
-        moveIn(alipay, yaml -> yaml.replace("format: alipay", "format: alipay, fetch: \"on\", fetch-days: 1"));
+        moveIn(alipay, yaml -> yaml.replace("fetch: \"off\"", "fetch-days: 1"));
         if (history.equals("a sale")) {
             sell();
         } else if (history.equals("a lost sale")) {
@@ -399,7 +399,7 @@ class MoveInSituationsTest extends MovedInShop {
     void onlyBillsSinceTheOpeningRaiseAWarningWhenTheyKeepFailing(String code, int warnings) throws Exception {
         var alipay = new Alipay(Alipay.Product.WEB);
         alipay.refuseBillsWith(code);
-        moveIn(alipay, yaml -> yaml.replace("format: alipay", "format: alipay, fetch: \"on\", fetch-days: 1"));
+        moveIn(alipay, yaml -> yaml.replace("fetch: \"off\"", "fetch-days: 1"));
 
         gateway.advance(Duration.ofHours(6));
         assertThat(alerts("statement-.*")).isEmpty();

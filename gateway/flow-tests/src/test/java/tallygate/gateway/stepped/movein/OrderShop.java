@@ -90,7 +90,7 @@ public final class OrderShop implements AutoCloseable {
         provider.register("https://pay.example/callbacks/" + provider.name(), types);
         String yaml = Files.readString(file)
                 .replace(WechatPay.PLACEHOLDER_KEY_ID, WechatPay.KEY_ID)
-                .replace(", fetch: \"on\"", "");
+                .replaceFirst("(format: \\w+) }", "$1, fetch: \"off\" }");
         config = SteppedGateway.PRODUCTION
                 + edit.apply(yaml.substring(yaml.indexOf("\nendpoints:"), yaml.indexOf("\nalerts:")))
                 + "\nalerts: { channels: [{ name: ops, kind: webhook, url: \"RECEIVER/alerts\" }] }\n";

@@ -53,7 +53,7 @@ final class DayCounts {
                 listed,
                 imported,
                 unfinished,
-                files.keySet().stream().anyMatch(StatementStore.StoredFile::isStatementOfDay));
+                StatementStore.StoredFile.listEverything(files.keySet()));
     }
 
     static List<Range> rowRanges(JdbcSession session, long file) throws SQLException {

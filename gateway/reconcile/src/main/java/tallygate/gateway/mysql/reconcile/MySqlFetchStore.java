@@ -2,6 +2,7 @@ package tallygate.gateway.mysql.reconcile;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -70,6 +71,15 @@ public final class MySqlFetchStore implements FetchStore {
          WHERE status = {fetch.wanted} AND source = ?
          ORDER BY bill_day, report
         """;
+
+    private static final String DEFAULT_SINCE =
+            "SELECT next_step_time FROM retention_mark WHERE name = 'default-fetch'";
+
+    private static final String FETCHED = """
+        SELECT 1 FROM statement_fetch
+         WHERE source = ? AND status IN ({fetch.taken}, {fetch.none}) AND updated_at >= COALESCE((%s), updated_at)
+         LIMIT 1
+        """.formatted(DEFAULT_SINCE);
 
     private final Transactor transactor;
 
@@ -146,6 +156,21 @@ public final class MySqlFetchStore implements FetchStore {
 
     private static Object[] key(Item item) {
         return new Object[] {IdColumns.column(item.source()), item.day(), IdColumns.column(item.report())};
+    }
+
+    @Override
+    public Optional<Instant> defaultSince() {
+        return transactor
+                .list("start of default downloads", row -> row.instant("next_step_time"), DEFAULT_SINCE)
+                .stream()
+                .findFirst();
+    }
+
+    @Override
+    public boolean hasFetched(String source) {
+        return !transactor
+                .list("successful download", _ -> true, FETCHED, IdColumns.text(source))
+                .isEmpty();
     }
 
     @Override

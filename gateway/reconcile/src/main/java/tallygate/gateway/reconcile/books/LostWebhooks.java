@@ -49,7 +49,7 @@ public record LostWebhooks(
         UNCONFIRMED
     }
 
-    /** With the provider's API keys, and with {@code fetch: "on"} where that works. */
+    /** With the provider's API keys. */
     public static LostWebhooks withKeys(String provider) {
         Set<ApiFeature> offered = ApiFeature.of(provider);
         return new LostWebhooks(

@@ -47,5 +47,11 @@ public interface FetchStore {
     /** The account's downloads that are still tried, oldest first. */
     List<View> wanted(String source);
 
+    /** The time of the upgrade with which downloads became the default; empty if the installation is newer. */
+    Optional<Instant> defaultSince();
+
+    /** Whether a download of the account has succeeded since then. */
+    boolean hasFetched(String source);
+
     List<View> ofDay(LocalDate day);
 }

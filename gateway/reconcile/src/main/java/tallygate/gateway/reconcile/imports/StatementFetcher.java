@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Cause;
 import tallygate.callback.Sentence;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StatementSource;
@@ -58,8 +59,9 @@ public final class StatementFetcher {
      *
      * @param after the delay after the end of a day
      * @param days the look-back period
+     * @param isRequested by {@code fetch: on}, rather than by default
      */
-    public record Feed(Account account, StatementSource source, Duration after, int days) {}
+    public record Feed(Account account, StatementSource source, Duration after, int days, boolean isRequested) {}
 
     private final FetchStore queue;
     private final StatementStore statements;
@@ -92,8 +94,27 @@ public final class StatementFetcher {
         Instant now = tools.clock().instant();
         feeds.stream().filter(feed -> feed.source().isByDay()).forEach(feed -> enqueueMissing(feed, now));
         boolean hasFetched = fetchDue(feeds);
-        downloadAlerts.update(feeds.stream().flatMap(this::missing).toList());
+        downloadAlerts.update(feeds.stream()
+                .flatMap(feed -> missing(feed).filter(view -> !lacksPermission(view) || isReliedOn(feed)))
+                .toList());
         return hasFetched;
+    }
+
+    /** Why the provider does not let the account's key download, if it does not. */
+    public Optional<Sentence> refusal(Feed feed) {
+        return missing(feed)
+                .filter(StatementFetcher::lacksPermission)
+                .map(FetchStore.View::detail)
+                .findFirst();
+    }
+
+    private static boolean lacksPermission(FetchStore.View download) {
+        return download.detail().is(Cause.DOWNLOAD_MISCONFIGURED);
+    }
+
+    /** A shop that never asked for downloads may have given the key fewer rights on purpose. */
+    private boolean isReliedOn(Feed feed) {
+        return feed.isRequested() || queue.hasFetched(feed.account().source());
     }
 
     /** The downloads that are still tried, except for days whose statement an operator has imported. */
@@ -104,7 +125,7 @@ public final class StatementFetcher {
     }
 
     private boolean hasStatement(Account account, LocalDate day) {
-        return statements.files(account.source(), day).stream().anyMatch(StatementStore.StoredFile::isStatementOfDay);
+        return StatementStore.StoredFile.listEverything(statements.files(account.source(), day));
     }
 
     /** Downloads one due statement. Returns false if there is none. */
@@ -129,7 +150,13 @@ public final class StatementFetcher {
         Account account = feed.account();
         LocalDate last =
                 LocalDate.ofInstant(now.minus(feed.after()), account.zone()).minusDays(1);
-        for (LocalDate day = last.minusDays(feed.days() - 1L); !day.isAfter(last); day = day.plusDays(1)) {
+        LocalDate oldest = last.minusDays(feed.days() - 1L);
+        // Bills from before an upgrade could recover payments that the shop has booked another way.
+        LocalDate first = (feed.isRequested() ? Optional.<Instant>empty() : queue.defaultSince())
+                .map(account::dayOf)
+                .filter(oldest::isBefore)
+                .orElse(oldest);
+        for (LocalDate day = first; !day.isAfter(last); day = day.plusDays(1)) {
             if (!hasStatement(account, day) && queue.enqueue(new Item(account.source(), day, ""))) {
                 log.info("account={} day={} statement download queued", account.source(), day);
             }
@@ -163,7 +190,12 @@ public final class StatementFetcher {
                     failed(feed, leased, why, isOurs, notBefore.orElse(Duration.ZERO));
             }
         } catch (IOException e) {
-            failed(feed, leased, Sentence.of("outcome.download.unwritable", e.toString()), true, Duration.ZERO);
+            failed(
+                    feed,
+                    leased,
+                    Sentence.of("outcome.download.unwritable", e.toString()),
+                    isReliedOn(feed),
+                    Duration.ZERO);
         }
     }
 

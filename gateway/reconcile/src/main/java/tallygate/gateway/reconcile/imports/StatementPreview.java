@@ -17,6 +17,7 @@ import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Progress;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.BadStatementException;
+import tallygate.gateway.reconcile.statement.Contents;
 import tallygate.gateway.reconcile.statement.FileDays;
 import tallygate.gateway.reconcile.statement.OrderRow;
 import tallygate.gateway.reconcile.statement.PayoutRecord;
@@ -33,8 +34,8 @@ import tallygate.gateway.reconcile.statement.StatementRow;
  * @param periodFrom the first day that the file is imported for
  * @param periodStated the file names its period; otherwise days without sales before the first or after the last row
  *     are unknown
- * @param coversDays false for the rows of payouts, lists of payouts, refunds or orders, and balances, which show no
- *     day in full
+ * @param coversDays false for the rows of payouts, lists of payouts, payments, refunds or orders, and balances, which
+ *     show no day in full
  * @param skippedOrders those with an unknown status
  */
 public record StatementPreview(
@@ -248,7 +249,8 @@ public record StatementPreview(
                     coverage.period().first().toString(),
                     coverage.period().last().toString(),
                     coverage.fileDays().stated().isPresent(),
-                    coverage.isByTime() || coverage.isSingleDay(),
+                    (coverage.isByTime() || coverage.isSingleDay())
+                            && !coverage.fileDays().contents().contains(Contents.PAYMENTS_ONLY),
                     skippedOrders);
         }
 

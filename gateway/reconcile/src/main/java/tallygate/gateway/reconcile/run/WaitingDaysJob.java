@@ -63,8 +63,7 @@ public final class WaitingDaysJob {
     private boolean mayBeComplete(Account account, StoredCertificate last) {
         LocalDate day = last.day();
         if (account.endpoints().stream().noneMatch(target -> target.endpoint().equals(last.endpoint()))
-                || stores.statements().files(last.source(), day).stream()
-                        .noneMatch(StatementStore.StoredFile::isStatementOfDay)) {
+                || !StatementStore.StoredFile.listEverything(stores.statements().files(last.source(), day))) {
             return false;
         }
         JsonNode then = CompletenessCertificate.parse(last.body());

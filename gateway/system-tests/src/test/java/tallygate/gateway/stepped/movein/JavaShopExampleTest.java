@@ -46,7 +46,7 @@ class JavaShopExampleTest {
                     .singleElement()
                     .asString()
                     .contains("wechatpay-java and WxJava do not, and need no key");
-            assertThat(yaml).contains("format: wechat, fetch: \"on\"", "format: alipay, fetch: \"on\"");
+            assertThat(yaml).contains("format: wechat }", "format: alipay }");
 
             try (var gateway = new SteppedGateway(
                     folder, yaml.substring(yaml.indexOf("\nendpoints:"), yaml.indexOf("\nalerts:")))) {

@@ -21,6 +21,7 @@ import tallygate.signature.LetterCase;
  * WeChat Pay's trade bill. Amounts are yuan, and refunds are positive in their own columns. Old bills use other names.
  *
  * <p>Only a bill of the type {@code REFUND} has a column for the time of a refund. Its 交易时间 is that of the payment.
+ * A bill of the type {@code SUCCESS} has no columns for refunds.
  */
 public final class WechatTradeParser extends WechatParser {
     private static final String REFUND_TIME = "退款申请时间";
@@ -37,6 +38,9 @@ public final class WechatTradeParser extends WechatParser {
         refundedColumn = header.oneOf("申请退款金额", "退款金额");
         header.require("交易时间", "商户号", "商户订单号", paidColumn);
         context.declare(header.has(REFUND_TIME) ? Contents.REFUNDS : Contents.ACTIVITY);
+        if (!header.has("微信退款单号")) {
+            context.declare(Contents.PAYMENTS_ONLY);
+        }
     }
 
     @Override
