@@ -107,7 +107,6 @@ routes:                                        # all examples
       connect-timeout: 2s
       secret: ${env:ORDERS_HANDLER_SECRET}     # whsec_ and base64; default: unsigned, with a warning
       format: envelope                         # or original
-      success-when: { html-page: retry }
       already-done: [409]                      # default: none
       permanent: [410]                         # default: only the built-in statuses
       retry: [423]                             # default: only the built-in statuses

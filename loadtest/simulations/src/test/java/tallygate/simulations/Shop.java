@@ -134,7 +134,7 @@ final class Shop {
     private void writeEndpoints() {
         write("endpoints.yaml", """
               - { name: load-stripe, provider: stripe, secrets: ["${file:%1$s/stripe.secret}"], environment: test, route: load }
-              - { name: load-adyen, provider: adyen, secrets: ["${file:%1$s/adyen.secret}"], environment: test, route: load }
+              - { name: load-adyen, provider: adyen, secrets: ["${file:%1$s/adyen.secret}"], capture: none, environment: test, route: load }
               - name: load-wechatpay-v3
                 provider: wechatpay-v3
                 api-v3-key: ${file:%1$s/wechat.apiv3}
@@ -143,6 +143,7 @@ final class Shop {
                 route: load
               - name: load-alipay
                 provider: alipay
+                merchant-id: none
                 public-key: ${file:%1$s/alipay.pub}
                 test-private-key: ${file:%1$s/alipay.key}
                 environment: test

@@ -149,13 +149,11 @@ final class StarterConfig {
         }
         routes.append("""
               %s:
-                # %s
-                retry: { schedule: four-days }
                 handler:
                   kind: local
                   class: %s
                   database: %s
-            """.formatted(name, text("init.comment.retry"), ConfigFiles.scalar(className), database));
+            """.formatted(name, ConfigFiles.scalar(className), database));
     }
 
     void addEnvelopeRoute(String name, URI receiver) {
@@ -182,20 +180,10 @@ final class StarterConfig {
     }
 
     private static String delivery(URI receiver, boolean excludes204) {
-        return """
-                # %s
-                retry: { schedule: four-days }
-                handler:
-                  kind: http
-                  url: %s
-                  success-when:
-                    html-page: retry  # %s
-            %s\
-            """.formatted(
-                        text("init.comment.retry"),
-                        ConfigFiles.scalar(receiver),
-                        text("init.comment.html-page"),
-                        excludes204 ? "        status: [200, 201, 202]  # " + text("init.comment.success") + "\n" : "");
+        return "    handler:\n      kind: http\n      url: %s\n".formatted(ConfigFiles.scalar(receiver))
+                + (excludes204
+                        ? "      success-when: { status: [200, 201, 202] }  # " + text("init.comment.success") + "\n"
+                        : "");
     }
 
     boolean isNew() {

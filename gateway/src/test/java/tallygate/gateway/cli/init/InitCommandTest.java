@@ -214,7 +214,7 @@ class InitCommandTest {
     void whateverTheJitterRetriesAreCloseForTenMinutesAndLastThreeDays() {
         run(0, "init", "--provider", "stripe", "--forward-to", RECEIVER);
         var retry = written().routes().values().iterator().next().retry();
-        assertThat(folder.resolve("tallygate.yaml")).content().contains("retry: { schedule: four-days }");
+        assertThat(folder.resolve("tallygate.yaml")).content().doesNotContain("retry", "html-page");
 
         Duration earliest = Duration.ZERO;
         for (int n = 0; n < retry.backoff().retriesMax(); n++) {

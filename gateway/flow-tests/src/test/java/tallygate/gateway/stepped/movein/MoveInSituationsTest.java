@@ -27,7 +27,7 @@ class MoveInSituationsTest extends MovedInShop {
     }
 
     private static String inSandbox(String yaml) {
-        return yaml.replace("environment: live", "environment: test");
+        return yaml.replace("    route: ", "    environment: test\n    route: ");
     }
 
     @Test

@@ -216,7 +216,8 @@ class CompletenessTest extends ReconcileRig {
             ch_0,2026-05-02 08:59:00,45.00,0.00,eur,false,Failed
             ch_1,2026-05-02 09:00:00,45.00,%s,eur,true,Paid
             """;
-        assertThat(reconcile(RECOVERING, export.formatted("0.00")).isComplete()).isTrue();
+        assertThat(reconcile(RECOVERING, export.formatted("0.00")).rows())
+                .isEqualTo(Map.of("noted", 1L, "matched", 1L));
         assertThat(reconcile(RECOVERING, export.formatted("10.00")).rows())
                 .isEqualTo(Map.of("noted", 1L, "refund-unknown", 1L));
     }
