@@ -100,7 +100,9 @@ class RequiredKeysOnlyTest {
             assertThat(least.received()).isEqualTo(least.ledger()).doesNotContainKey("TEST");
             assertThat(BOOKING.stream().filter(name -> !least.received().containsKey(order(name))))
                     .as("their samples are no payments, or need a query")
-                    .containsExactlyInAnyOrder("x");
+                    .containsExactlyInAnyOrder(
+                            "gmo-pg gocardless google-play linepay mercadopago mollie mollie-legacy nuvei paypal-ipn revolut shopify toss"
+                                    .split(" "));
         }
     }
 
@@ -137,6 +139,8 @@ class RequiredKeysOnlyTest {
         if (provider.equals("alipay")) {
             more.put("app-id", "2021000000000001");
             more.put("app-private-key", KeyPairs.keyPair(random, "RSA", 2048).privateKey());
+        } else if (provider.equals("unionpay")) {
+            more.put("secure-key", "0123456789abcdef");
         } else if (provider.equals("paypal")) {
             more.put("certificate-download", "off");
         }
@@ -171,34 +175,27 @@ class RequiredKeysOnlyTest {
         return String.valueOf(10_000_000 + BOOKING.indexOf(provider));
     }
 
-    /** Each provider reports a payment. The shop shows a login page at first. */
+    /** Stripe reports a test payment, and each provider a real one. The shop shows a login page at first. */
     private Result play(String name, String yaml) throws Exception {
         try (var gateway = new SteppedGateway(
                 folder.resolve(name), SteppedGateway.PRODUCTION + yaml.replace(SHOP, "RECEIVER/shop") + "\n")) {
             var loaded = (Loading.Loaded) GatewayConfig.load(gateway.configFile(), Map.of());
             var bindings = EndpointBindings.of(loaded.config().endpoints(), PROVIDERS);
             gateway.receiver().respond("/shop", _ -> LOGIN_PAGE);
+            String inTestMode =
+                    "{\"livemode\":false," + gateway.payment("TEST", 700).substring(1);
+            String secret = Files.readString(folder.resolve("secrets/stripe.secrets"));
+            assertThat(gateway.stripe(gateway.node(), "stripe", inTestMode, secret))
+                    .isEqualTo(200);
             for (String provider : BOOKING) {
                 var payment = new SampleEvent(
-                        "",
-                        "1" + order(provider),
-                        1,
-                        order(provider),
-                        "2" + order(provider),
-                        OptionalLong.of(5000),
-                        "");
+                        "", "1" + order(provider), 1, order(provider), order(provider), OptionalLong.of(5000), "");
                 String url = "http://127.0.0.1:" + gateway.node().gateway().callbackPort() + "/callbacks/" + provider;
                 bindings.bound()
                         .get(provider)
                         .maker()
                         .ifPresent(maker -> send(gateway, maker.genuine(payment, url, gateway.now())));
             }
-            String ofStripeInTestMode = gateway.payment("TEST", 700).replace("\"livemode\":true", "\"livemode\":false");
-            gateway.stripe(
-                    gateway.node(),
-                    "stripe",
-                    ofStripeInTestMode,
-                    Files.readString(folder.resolve("secrets/stripe.secrets")));
             gateway.runUntilIdle().advance(Duration.ofSeconds(30));
             Map<String, Long> received = new ConcurrentHashMap<>();
             gateway.receiver().respond("/shop", request -> {
