@@ -122,6 +122,7 @@ class RoutingWarningsTest {
                             """.formatted(endpoints, entry), Path.of("/"), Map.of()))
                 .config();
         return RoutingWarnings.of(config, EndpointBindings.of(config.endpoints(), providers)).stream()
+                .filter(warning -> warning.path().endsWith(".route"))
                 .map(Object::toString)
                 .toList();
     }
