@@ -30,9 +30,10 @@ class DatabaseProbeFlowTest extends MovedInShop {
 
     private String configWith(String sql, String url) {
         var database = gateway.database().settings();
-        String probe = "\n    probe: { database: { url: '%s', username: '%s', password: '%s' }, sql: '%s' }\n    retry:"
-                .formatted(url, database.username(), database.password(), sql);
-        return shop.config().replace("\n    retry:", probe);
+        String probe =
+                "\n    probe: { database: { url: '%s', username: '%s', password: '%s' }, sql: '%s' }\n    handler:"
+                        .formatted(url, database.username(), database.password(), sql);
+        return shop.config().replace("\n    handler:", probe);
     }
 
     private void book(String... numbers) throws Exception {

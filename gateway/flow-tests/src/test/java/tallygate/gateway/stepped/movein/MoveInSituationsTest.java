@@ -258,7 +258,9 @@ class MoveInSituationsTest extends MovedInShop {
     @CsvSource({"expiry, 200, false", "expiry, 500, false", "refund, 200, false", "payment, 200, true"})
     void onlyARefusedPaymentRaisesAnAlert(String refused, int status, boolean alerts) throws Exception {
         // The second attempt comes later than a deploy of the shop would last.
-        moveIn(new Alipay(Alipay.Product.APP), yaml -> yaml.replace("four-days", "[55s, 80s]"));
+        moveIn(
+                new Alipay(Alipay.Product.APP),
+                yaml -> yaml.replace("    handler:", "    retry: { schedule: [55s, 80s] }\n    handler:"));
         Order paid = sell();
         gateway.skip(Duration.ofMinutes(5));
         shop.respondWith(_ -> new Reply(status, Map.of(), "error"));

@@ -21,8 +21,8 @@ class PluginBalanceFlowTest extends MovedInShop {
         var database = gateway.database().settings();
         gateway.reload(shop.config()
                 .replace(
-                        "\n    retry:",
-                        "\n    probe: { database: { url: '%s', username: '%s', password: '%s' }, balance-sql: '%s' }\n    retry:"
+                        "\n    handler:",
+                        "\n    probe: { database: { url: '%s', username: '%s', password: '%s' }, balance-sql: '%s' }\n    handler:"
                                 .formatted(
                                         database.url(),
                                         database.username(),

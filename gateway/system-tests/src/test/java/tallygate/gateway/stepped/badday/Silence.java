@@ -234,7 +234,7 @@ final class Silence {
     }
 
     private String otherConfig() {
-        return site.config.replace("schedule: four-days", "schedule: [1s, 1m, 1h]");
+        return site.config.replace("    handler:", "    retry: { schedule: [1s, 1m, 1h] }\n    handler:");
     }
 
     private void sell() throws Exception {
