@@ -48,6 +48,10 @@
     <dependency>
       <groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>${slf4j.version}</version><scope>runtime</scope>
     </dependency>
+    <!-- With slf4j-simple, version 1.3.5 logs an error that has an exception at the debug level, where nobody sees it. -->
+    <dependency>
+      <groupId>commons-logging</groupId><artifactId>commons-logging</artifactId><version>1.4.0</version><scope>runtime</scope>
+    </dependency>
   </dependencies>
 
   <build>

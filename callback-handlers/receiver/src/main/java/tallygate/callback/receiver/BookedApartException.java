@@ -16,6 +16,10 @@ public final class BookedApartException extends RuntimeException {
         super("the call failed" + ADVICE, cause);
     }
 
+    public BookedApartException(String reason) {
+        super(reason);
+    }
+
     /** For an automatic retry, which comes if Tallygate has missed the response to the failed attempt. */
     public BookedApartException() {
         super("an earlier attempt failed" + ADVICE);

@@ -125,8 +125,21 @@ public final class ReceiverKeys {
     }
 
     /** Whether any receiver has booked the key. */
-    boolean isBookedUnderAnyName(Connection connection, String key) throws SQLException {
+    public boolean isBookedUnderAnyName(Connection connection, String key) throws SQLException {
         return guard.isApplied(connection, digest("marker", "", key));
+    }
+
+    /**
+     * Records that some code, such as a method, stores its keys under this name.
+     *
+     * @return whether that code has ever had more than one name
+     */
+    public boolean recordUser(Connection transaction, String code) throws SQLException {
+        String renamed = digest("renamed", "", code);
+        if (insert(transaction, digest("named", name, code)) && !insert(transaction, digest("user", "", code))) {
+            insert(transaction, renamed);
+        }
+        return guard.isApplied(transaction, renamed);
     }
 
     /**

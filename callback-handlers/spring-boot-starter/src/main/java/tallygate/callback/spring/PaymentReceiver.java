@@ -40,8 +40,8 @@ public @interface PaymentReceiver {
 
     /**
      * Identifies the receiver's keys. The default is {@code spring.application.name} followed by the path, such as
-     * {@code shop/payments}. Before you change either, set this to the old name, or a delivery that comes again is
-     * booked again.
+     * {@code shop/payments}. When you change either, set this to the old name. Otherwise a delivery that comes again
+     * fails for an operator.
      */
     String name() default "";
 

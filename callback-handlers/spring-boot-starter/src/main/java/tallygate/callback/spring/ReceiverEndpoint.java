@@ -3,6 +3,7 @@ package tallygate.callback.spring;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.util.Optional;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -22,11 +23,13 @@ final class ReceiverEndpoint {
     private final @Nullable BalanceMethod balance;
     private final Receiver receiver;
     private final Transactions transactions;
+    private final RenameGuard renames;
 
     ReceiverEndpoint(
             BeanMethod<PaymentReceiver> booking,
             @Nullable BalanceMethod balance,
-            Receiver receiver,
+            String name,
+            WebhookSecret secret,
             Transactions transactions) {
         Method method = booking.method();
         if (method.getReturnType() != boolean.class
@@ -37,7 +40,8 @@ final class ReceiverEndpoint {
         }
         this.booking = booking;
         this.balance = balance;
-        this.receiver = receiver;
+        this.receiver = new Receiver(name, secret, Clock.systemUTC());
+        this.renames = new RenameGuard(booking, name, transactions);
         this.transactions = transactions;
     }
 
@@ -49,6 +53,7 @@ final class ReceiverEndpoint {
         }
         Envelope event = Envelope.parse(verifiedBody);
         try {
+            renames.check(event);
             return book(event);
         } catch (RuntimeException e) {
             FinalFailure failure = FinalFailure.of(e).orElseThrow(() -> e);

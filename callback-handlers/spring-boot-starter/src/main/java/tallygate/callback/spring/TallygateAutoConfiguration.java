@@ -21,7 +21,6 @@ import org.springframework.web.servlet.function.RequestPredicates;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.function.ServerResponse;
-import tallygate.callback.receiver.Receiver;
 import tallygate.callback.receiver.WebhookSecret;
 
 /**
@@ -47,7 +46,8 @@ public class TallygateAutoConfiguration {
             var endpoint = new ReceiverEndpoint(
                     booking,
                     balances.get(marked.value()),
-                    new Receiver(keys, secret, Clock.systemUTC()),
+                    keys,
+                    secret,
                     Transactions.of(beans, marked.transactionManager()));
             routes.add(marked.value(), endpoint::respond);
         }

@@ -380,6 +380,31 @@ class ExampleShopTest {
     }
 
     @Test
+    void aRenamedReceiverRefusesWhatItMayHaveBookedUnderItsOtherName(@TempDir Path folder) throws Exception {
+        try (var other = new SteppedGateway(folder, shop.gatewayConfig())) {
+            var database = other.database().settings();
+            var renamed = new ShopProcess(folder);
+            try {
+                renamed.start(database.url(), database.username(), database.password(), "schema.sql");
+                other.execute("INSERT INTO orders (order_no, currency) VALUES ('before', 'USD'), ('after', 'USD')");
+                assertThat(renamed.pay("/payments", "before")).isEqualTo(204);
+                renamed.kill();
+
+                renamed.rename("store");
+                renamed.start(database.url(), database.username(), database.password(), "schema.sql");
+                assertThat(List.of(renamed.pay("/payments", "before"), renamed.retry("/payments", "before")))
+                        .containsOnly(422);
+                assertThat(List.of(renamed.pay("/payments", "after"), renamed.pay("/payments", "after")))
+                        .containsExactly(204, 200);
+                assertThat(other.column("SELECT paid_minor FROM orders")).containsExactly("100", "100");
+                assertThat(renamed.log()).contains("name = \"store/payments\"");
+            } finally {
+                renamed.kill();
+            }
+        }
+    }
+
+    @Test
     void aNamedTransactionManagerRollsBackItsOwnDataSource() throws Exception {
         String order = "second:runtime";
         addOrder(order);

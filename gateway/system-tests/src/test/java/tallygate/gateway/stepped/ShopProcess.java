@@ -38,7 +38,7 @@ final class ShopProcess {
     private final int port = TestPorts.next();
     private final Path folder;
     private final String classPath;
-    private final Map<String, String> reporting = new HashMap<>();
+    private final Map<String, String> environment = new HashMap<>();
     private Process process;
 
     ShopProcess(Path folder) throws IOException {
@@ -112,7 +112,7 @@ final class ShopProcess {
                         schema,
                         "TALLYGATE_SECRET",
                         SteppedGateway.SECRET));
-        builder.environment().putAll(reporting);
+        builder.environment().putAll(environment);
         process = builder.start();
         await().atMost(START_MAX)
                 .failFast(() ->
@@ -123,7 +123,12 @@ final class ShopProcess {
 
     /** From its next start, it reports orders to this management URL. With an empty token it reports none. */
     void reportTo(String url, String token) {
-        reporting.putAll(Map.of("GATEWAY_URL", url, "GATEWAY_TOKEN", token));
+        environment.putAll(Map.of("GATEWAY_URL", url, "GATEWAY_TOKEN", token));
+    }
+
+    /** Takes effect at its next start. */
+    void rename(String application) {
+        environment.put("SPRING_APPLICATION_NAME", application);
     }
 
     void kill() throws InterruptedException {
