@@ -107,6 +107,7 @@ routes:                                        # all examples
       connect-timeout: 2s
       secret: ${env:ORDERS_HANDLER_SECRET}     # whsec_ and base64; default: unsigned, with a warning
       format: envelope                         # or original
+      success-when: { html-page: retry }       # or accept
       already-done: [409]                      # default: none
       permanent: [410]                         # default: only the built-in statuses
       retry: [423]                             # default: only the built-in statuses

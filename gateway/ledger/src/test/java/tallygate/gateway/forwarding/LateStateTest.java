@@ -41,7 +41,7 @@ class LateStateTest {
         customer.subscription.deleted 1 2, invoice.payment_failed 0 900 | customer.subscription.deleted repeated reported
         customer.subscription.updated 99 99, invoice.paid 0 900         | customer.subscription.updated repeated reported
         customer.subscription.updated 1 2, invoice.paid 0 900           | in order
-        customer.subscription.deleted 1 2, invoice.paid 0 3             | in order
+        customer.subscription.deleted 1 2, invoice.paid 0 3             | customer.subscription.deleted repeated reported
         customer.subscription.deleted 1 2, invoice.paid 5 900           | in order
         customer.subscription.deleted 1 2, invoice.sent 0 900           | in order
         invoice.paid 1 2, invoice.payment_succeeded 0 900               | in order

@@ -70,7 +70,7 @@ class RelativesTest {
         new                                     | true
         done, new                               | true
         long, new                               | true
-        new invoice                             | true
+        new invoice                             | false
         new invoice late                        | false
         done, new late                          | false
         long older, new late                    | false
