@@ -4,8 +4,8 @@ page:
   refunds: booked
   chargebacks: booked
   order: "metadata.order_id, orderNumber, orderId"
-  booking-en: "The payment (`tr_`) or order (`ord_`) is queried. A paid payment is `paid`, a completed refund `refunded` and a chargeback `charged-back`; failed refunds and reversed chargebacks are reversed. For the Orders API, set the webhook URL on the order only. If a `mollie` endpoint reports the same payments, give both the same `account`, or each payment is booked twice. If a refund from before the account's opening completes or fails, it is reported, because Mollie gives only its creation time."
-  booking-zh: "网关查询支付（`tr_`）或订单（`ord_`）：已支付记为 `paid`，已完成的退款记为 `refunded`，拒付记为 `charged-back`；退款失败或拒付撤回时冲正。使用 Orders API 时只在订单上设置 webhook URL。若同一批支付也由 `mollie` 端点通知，请为两个端点设置相同的 `account`，否则每笔支付会入账两次。账户启用之前发起的退款完成或失败时只报告差异，因为 Mollie 只给出它的创建时间。"
+  booking-en: "The payment (`tr_`) or order (`ord_`) is queried. A paid payment is `paid`, a completed refund `refunded` and a chargeback `charged-back`; failed refunds and reversed chargebacks are reversed. For the Orders API, set the webhook URL on the order only. If a refund from before the account's opening completes or fails, it is reported, because Mollie gives only its creation time."
+  booking-zh: "网关查询支付（`tr_`）或订单（`ord_`）：已支付记为 `paid`，已完成的退款记为 `refunded`，拒付记为 `charged-back`；退款失败或拒付撤回时冲正。使用 Orders API 时只在订单上设置 webhook URL。账户启用之前发起的退款完成或失败时只报告差异，因为 Mollie 只给出它的创建时间。"
   dashboard-en: "Pass the URL as webhookUrl with each payment (classic webhooks). Mollie's newer signed webhooks are the provider `mollie`."
   dashboard-zh: "每笔支付以 webhookUrl 给出地址（经典 webhook）。Mollie 新式带签名的 webhook 请用渠道 `mollie`。"
   checked-en: "nothing is signed: only an id comes, and the payment is fetched before anything is delivered."

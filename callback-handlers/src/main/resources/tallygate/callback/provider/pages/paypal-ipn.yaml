@@ -4,8 +4,8 @@ page:
   refunds: booked
   chargebacks: booked
   order: "invoice, custom, rp_invoice_id"
-  booking-en: "`merchant-id` is your `receiver_id`. `Completed` is `paid`, except for an authorisation. `Refunded` is `refunded`, `Reversed` is `charged-back` and `Canceled_Reversal` is `chargeback-reversed`. An `adjustment` that settles a dispute is one of the last two, by its sign. The amount is `mc_gross`, which can be net of PayPal's fee on a reversal. If a `paypal` endpoint reports the same payments, give both the same `account`, or each payment is booked twice."
-  booking-zh: "`merchant-id` 即你的 `receiver_id`。`Completed`（授权除外）、`Refunded`、`Reversed`、`Canceled_Reversal` 分别记为 `paid`、`refunded`、`charged-back`、`chargeback-reversed`。了结拒付的 `adjustment` 按金额正负记为后两者之一。金额取 `mc_gross`，撤销时可能已扣除 PayPal 手续费。若同一批支付也由 `paypal` 端点通知，请为两个端点设置相同的 `account`，否则每笔支付会入账两次。"
+  booking-en: "`merchant-id` is your `receiver_id`. `Completed` is `paid`, except for an authorisation. `Refunded` is `refunded`, `Reversed` is `charged-back` and `Canceled_Reversal` is `chargeback-reversed`. An `adjustment` that settles a dispute is one of the last two, by its sign. The amount is `mc_gross`, which can be net of PayPal's fee on a reversal."
+  booking-zh: "`merchant-id` 即你的 `receiver_id`。`Completed`（授权除外）、`Refunded`、`Reversed`、`Canceled_Reversal` 分别记为 `paid`、`refunded`、`charged-back`、`chargeback-reversed`。了结拒付的 `adjustment` 按金额正负记为后两者之一。金额取 `mc_gross`，撤销时可能已扣除 PayPal 手续费。"
   dashboard-en: "PayPal account › Seller tools › Instant payment notifications: enter the URL. Use webhooks where you can: IPN proves nothing by itself."
   dashboard-zh: "PayPal 账户 › 卖家工具 › 即时付款通知：填写地址。能用 webhook 时请用 webhook：IPN 本身无法证明真伪。"
   checked-en: "nothing is signed. The notification is posted back to PayPal unchanged with cmd=_notify-validate, and only VERIFIED is accepted."
