@@ -216,7 +216,10 @@ class PollingQuotaTest {
                         awaitsSwitch() ? Opening.Basis.AWAITS_SWITCH : Opening.Basis.SWITCHED, opening, START, opening);
             }
             case "hasLiveWebhook" -> false;
-            case "recordSwitch" -> isSwitched = true;
+            case "recordSwitch" -> {
+                isSwitched = true;
+                yield true;
+            }
             case "confirm" -> {
                 checks += arguments[1].equals(Instant.EPOCH) ? 0 : 1;
                 checkedAt = now;
