@@ -99,7 +99,7 @@ class KeyChangeTest {
         Path file = gateway.configFile();
         Files.writeString(
                 file, Files.readString(file).replace("server: {", "server: { management: { approvals: 'off' },"));
-        gateway.restart().runUntilIdle().writeConfig(config);
+        gateway.restart().assumeSwitched().writeConfig(config);
         LocalDate day = LocalDate.ofInstant(gateway.now(), ZoneOffset.UTC).plusDays(2);
         gateway.skip(Duration.ofDays(4));
 

@@ -174,7 +174,7 @@ class ListedEventFlowTest {
         gateway.receiver().respond("/plugin", 502);
         String failed = paid("B");
         gateway.advance(NEXT_CHECK);
-        gateway.receiver().respond("/plugin", 204);
+        gateway.receiver().respond("/plugin", 200);
 
         send(delivered);
         send(failed);

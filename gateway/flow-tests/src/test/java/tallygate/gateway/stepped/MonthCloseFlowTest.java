@@ -46,7 +46,7 @@ class MonthCloseFlowTest {
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {
         gateway = new SteppedGateway(folder, CONFIG.formatted("", "recover: never"));
-        gateway.runUntilIdle();
+        gateway.assumeSwitched();
         first = LocalDate.ofInstant(gateway.now(), ZoneOffset.UTC).plusDays(5);
         gateway.skip(
                 Duration.between(gateway.now(), first.plusDays(4).atTime(1, 0).toInstant(ZoneOffset.UTC)));

@@ -401,7 +401,7 @@ class MoveInSituationsTest extends MovedInShop {
     void onlyBillsSinceTheOpeningRaiseAWarningWhenTheyKeepFailing(String code, int warnings) throws Exception {
         var alipay = new Alipay(Alipay.Product.WEB);
         alipay.refuseBillsWith(code);
-        moveIn(alipay, yaml -> yaml.replace("fetch: \"off\"", "fetch-days: 1"));
+        moveIn(alipay, yaml -> yaml.replace("fetch: \"off\"", "fetch: \"on\", fetch-days: 1"));
 
         gateway.advance(Duration.ofHours(6));
         assertThat(alerts("statement-.*")).isEmpty();

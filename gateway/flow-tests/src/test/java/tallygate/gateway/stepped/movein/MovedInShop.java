@@ -35,7 +35,7 @@ abstract class MovedInShop {
         provider = chosen;
         shop = new OrderShop(provider, ShopKind.TAKES_ALL);
         gateway = shop.moveIn(folder, day.atTime(9, 0).atZone(provider.zone()).toInstant(), edit);
-        gateway.runUntilIdle();
+        gateway.assumeSwitched();
     }
 
     @AfterEach

@@ -30,7 +30,7 @@ class AlipayTotalsTest {
     private void start(String routes) throws Exception {
         alipay = new AlipayOrders("pay");
         shop = new ReportingShop(
-                folder, List.of(alipay), routes, "statements: { pay: { format: alipay, fetch: off } }");
+                folder, List.of(alipay), routes, "statements: { pay: { format: alipay, fetch: off } }\napprovals: off");
         alipay.pay(ORDER, 9000, shop.gateway.now().minus(ofDays(5)));
     }
 

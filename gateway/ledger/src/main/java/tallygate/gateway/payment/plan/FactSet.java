@@ -128,7 +128,7 @@ public final class FactSet {
     }
 
     /**
-     * Counts Alipay's refund totals only from a known start: the payment, or another total. Example: the shop refunded
+     * Counts Alipay's refund totals only from a known start: the payment or another total, voided or not. Example: the shop refunded
      * 30.00 before the opening and 20.00 now, and is notified of 50.00. That event gets no amount, so its carrier asks
      * Alipay for the refund's own. If the payment's webhook is merely late, the total counts once that has come.
      *
@@ -158,7 +158,8 @@ public final class FactSet {
                         .filter(own -> own.basis() == Report.Basis.RUNNING_TOTAL)
                         .isEmpty());
         boolean hasStart = facts.values().stream()
-                .filter(fact -> fact.admission().state() == State.ADMITTED && !totals.containsKey(fact.eventId()))
+                .filter(fact -> fact.admission().state() == State.ADMITTED || fact.isVoided())
+                .filter(fact -> !totals.containsKey(fact.eventId()))
                 .anyMatch(fact -> fact.report()
                         .filter(report -> isTotal(report) || (report.effect().collects() && !fact.isOpening()))
                         .isPresent());
