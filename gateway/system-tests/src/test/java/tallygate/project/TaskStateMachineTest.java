@@ -54,6 +54,7 @@ class TaskStateMachineTest {
                 .lines()
                 .filter(line -> line.matches("\\| `[a-z]+` \\| \\d \\|.*"))
                 .map(line -> line.replaceFirst("(\\| \\d \\|)[^|]*\\|", "$1"))
+                .map(line -> line.replaceFirst(" \\(\\[[^|]*\\)\\)", ""))
                 .toList();
 
         assertThat(rows)

@@ -172,8 +172,8 @@ final class Demo implements AutoCloseable {
                 opened: "%10$s"
                 route: demo
             statements:
-              %2$s: { format: stripe, recover: statement }
-              %7$s: { format: wechat }
+              %2$s: { format: stripe, recover: statement, fetch: "off" }
+              %7$s: { format: wechat, fetch: "off" }
             asking: { open-orders: [1s, 30s, 1m, 5m] }
             routes:
               demo:

@@ -25,8 +25,13 @@ public final class LocalSite extends Site {
 
     public static final class Handler implements CallbackHandler {
         @Override
-        public boolean handle(Envelope event, HandlerContext context) throws InterruptedException {
+        public boolean handle(Envelope event, HandlerContext context) throws InterruptedException, SQLException {
             current.handle(event);
+            // Its books are in memory, but stand for rows that are written in the transaction.
+            try (var connection = context.dataSource().getConnection();
+                    var statement = connection.createStatement()) {
+                statement.execute("DO 1");
+            }
             return true;
         }
     }
