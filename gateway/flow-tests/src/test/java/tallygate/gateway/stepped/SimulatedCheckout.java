@@ -231,12 +231,22 @@ final class SimulatedCheckout {
             assertThat(shipped).as(story).hasSize(twist == Twist.PARTLY_REFUNDED_BEFORE_SHIPPING ? 1 : 0);
         }
         boolean hasSurplus = !shipped.isEmpty() && held() > PRICE && customer == Customer.TWICE && !isAccepted;
-        assertThat(reported)
-                .as(story)
-                .isEqualTo(
-                        shipped.isEmpty() && held() > 0 && !isAccepted
-                                ? List.of("paid-but-undone " + held())
-                                : hasSurplus ? List.of("paid-twice") : List.of());
+        if (!shipped.isEmpty() && held() < PRICE) {
+            // No route takes refunds to this shop.
+            assertThat(reported)
+                    .as(story)
+                    .isNotEmpty()
+                    .isSubsetOf(payments.stream()
+                            .map(payment -> "checkout-differs " + -payment.refund())
+                            .toList());
+        } else {
+            assertThat(reported)
+                    .as(story)
+                    .isEqualTo(
+                            shipped.isEmpty() && held() > 0 && !isAccepted
+                                    ? List.of("paid-but-undone " + held())
+                                    : hasSurplus ? List.of("paid-twice") : List.of());
+        }
         if ((isGoodOrder() && !hasSurplus) || customer == Customer.NEVER) {
             assertThat(wasEverReported).as(story).isFalse();
         }

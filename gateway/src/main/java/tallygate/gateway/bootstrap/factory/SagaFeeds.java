@@ -63,7 +63,7 @@ public final class SagaFeeds {
         PaymentFeed mode = SagaDefinitionFactory.feed(routes, current.isEmpty() ? former : current);
         PaymentFeed all = SagaDefinitionFactory.feed(
                 routes, Stream.concat(present.stream(), former.stream()).toList());
-        List<String> withoutRefunds = present.stream()
+        List<String> withoutRefunds = config.endpoints().stream()
                 .map(EndpointConfig::account)
                 .filter(account -> config.endpoints().stream()
                         .filter(endpoint -> endpoint.account().equals(account))
