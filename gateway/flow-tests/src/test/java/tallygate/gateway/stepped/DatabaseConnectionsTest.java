@@ -73,8 +73,9 @@ class DatabaseConnectionsTest {
                 Connection holder = gateway.database().connectAsRoot();
                 Statement sql = holder.createStatement()) {
             assertThat(gateway.stripe("shop", gateway.payment("A-1", 100))).isEqualTo(200);
+            holder.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
             holder.setAutoCommit(false);
-            sql.execute("SELECT * FROM ledger_history FOR UPDATE");
+            sql.execute("SELECT * FROM ledger_entry FOR UPDATE");
             gateway.runDueJobs();
             assertThat(gateway.log()).contains("call=\"book\" lock wait");
 

@@ -75,7 +75,7 @@ final class Init {
     }
 
     String originalRoute() throws IOException {
-        String original = run("original.yaml", "--provider=alipay", "--format=original");
+        String original = run("original.yaml", "--provider=alipay", "--set=merchant-id=none", "--format=original");
         return between(original, "\nroutes:\n  alipay:\n", "\nstatements:");
     }
 
