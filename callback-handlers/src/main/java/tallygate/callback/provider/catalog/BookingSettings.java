@@ -7,6 +7,7 @@ import java.util.ResourceBundle;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.Problem;
 import tallygate.callback.provider.ProviderDefinition;
@@ -66,10 +67,10 @@ public final class BookingSettings {
 
     private static List<Required> required(String provider) {
         return switch (provider) {
-            case "adyen" -> List.of(new Required("capture", "automatic", "capture"));
+            case "adyen" -> List.of(new Required("capture", "MODE", "capture"));
             case "alipay" -> List.of(MERCHANT.when(keys -> !keys.contains("app-id")));
             case "allinpay", "huifu", "lakala" -> List.of(MERCHANT);
-            case "antom" -> List.of(new Required("book-captures", "true", "book-captures"));
+            case "antom" -> List.of(new Required("book-captures", "TRUE-OR-FALSE", "book-captures"));
             case "authorizenet" -> List.of(new Required("api-login-id", "YOUR-ID", "refund-query"), CURRENCY);
             case "chargebee", "novalnet", "nuvei", "payjp", "xendit", "zen" -> List.of(TRUST);
             case "epay" -> List.of(MERCHANT.when(keys -> keys.contains("public-key")));
@@ -85,7 +86,7 @@ public final class BookingSettings {
             case "payu-india" ->
                 List.of(
                         new Required("confirm-refunds", "true", "confirm-refunds"),
-                        new Required("pre-authorize", "true", "pre-authorize"));
+                        new Required("pre-authorize", "TRUE-OR-FALSE", "pre-authorize"));
             case "phonepe" -> List.of(TRUST.when(keys -> keys.contains("password")));
             case "skrill" -> List.of(TRUST, new Required("merchant-email", "YOUR-ADDRESS", "payout"));
             case "toss" -> List.of(query("api-secret-key"));
@@ -116,12 +117,16 @@ public final class BookingSettings {
     }
 
     static List<Problem> malformed(ProviderDefinition definition, Credentials credentials) {
-        return FORMATS.stream()
+        Stream<Problem> placeholders = required(definition.name()).stream()
+                .filter(setting -> setting.example().startsWith("YOUR-")
+                        && credentials.texts(setting.key()).contains(setting.example()))
+                .map(setting -> new Problem(setting.key(), "must be your own value, not " + setting.example()));
+        Stream<Problem> misspelt = FORMATS.stream()
                 .filter(format -> credentials.names().contains(format.key())
                         && definition.keys().stream().anyMatch(key -> key.name().equals(format.key()))
                         && !credentials.text(format.key()).orElse("").matches(format.pattern()))
-                .map(format -> new Problem(format.key(), "must be " + format.expected()))
-                .toList();
+                .map(format -> new Problem(format.key(), "must be " + format.expected()));
+        return Stream.concat(placeholders, misspelt).toList();
     }
 
     /** The warning of a provider that cannot work, whatever is set. */

@@ -27,7 +27,11 @@ final class ConfigDrift {
      * @param own digest of this node's configuration
      * @param incarnation this node's
      */
-    void compare(List<NodeStore.NodeRow> nodes, String own, long incarnation) {
+    void compare(List<NodeStore.NodeRow> registered, String own, long incarnation) {
+        // A command that works on the database registers too, without a configuration.
+        List<NodeStore.NodeRow> nodes = registered.stream()
+                .filter(node -> !node.configDigest().isEmpty())
+                .toList();
         Map<String, String> differing = new TreeMap<>();
         for (NodeStore.NodeRow node : nodes) {
             if (node.isAlive()

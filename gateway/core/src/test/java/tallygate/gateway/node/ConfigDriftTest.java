@@ -26,6 +26,12 @@ class ConfigDriftTest {
     }
 
     @Test
+    void ignoresACommandThatWorksOnTheDatabase() {
+        drift.compare(List.of(node(1, "a", true), node(2, "", true)), "a", 1);
+        assertThat(drift.nodes()).isZero();
+    }
+
+    @Test
     void ignoresOwnStaleDigest() {
         drift.compare(List.of(node(1, "before-the-reload", true)), "after", 1);
         assertThat(drift.nodes()).isZero();

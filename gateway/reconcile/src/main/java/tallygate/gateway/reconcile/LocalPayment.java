@@ -126,7 +126,7 @@ public record LocalPayment(
 
     /** What it adds to a day's sums. */
     public Optional<Money> delivered() {
-        return isFinished() && !effect.isEmpty() && amountMinor.isPresent()
+        return isFinished() && sign() != 0 && amountMinor.isPresent()
                 ? Optional.of(new Money(amountMinor.getAsLong(), currency))
                 : Optional.empty();
     }

@@ -120,6 +120,14 @@ class RequiredSettingsTest {
         assertThat(production.exit()).isEqualTo(keys.isEmpty() ? development.exit() : Exit.CONFIG);
         assertThat(declined.exit()).as(declined.out()).isEqualTo(development.exit());
         assertThat(declined.out()).doesNotContain("is required");
+        // No value is right for every shop, so a line that was pasted without a choice must not pass.
+        for (String line : found("Add \"([a-z-]+: [A-Z-]+)\"", production.out())) {
+            assertThat(check(trial.replace("    route: ", "    " + line + "\n    route: "))
+                            .exit())
+                    .as(line)
+                    .isEqualTo(Exit.CONFIG);
+        }
+        assertThat(production.out()).doesNotContainPattern("Add \"(capture|book-captures|pre-authorize): [a-z]");
     }
 
     @ParameterizedTest
@@ -164,7 +172,7 @@ class RequiredSettingsTest {
         init("stripe", "--production");
         String before = Files.readString(file());
 
-        assertThat(init("adyen").err()).contains("--set capture=automatic");
+        assertThat(init("adyen").err()).contains("--set capture=MODE");
         assertThat(file()).hasContent(before);
     }
 

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
 import tallygate.callback.Sentence;
+import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.reconcile.AgreedFee;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.LocalPayment;
@@ -302,12 +303,21 @@ final class RowMatcher {
                 : Optional.of(new MatchResult.OrderConflict(local.id(), local.bizId(), listed));
     }
 
+    /** Names the key under which an operator's entry will match the row. */
+    private static MatchResult noEntry(StatementRow row) {
+        Sentence advice = row.ids().effects().stream()
+                .map(EffectKey::parse)
+                .filter(effect -> effect.sign() != 0)
+                .findFirst()
+                .map(effect -> Sentence.of("contradiction.no-entry-for", effect.kindCode(), effect.reference()))
+                .orElseGet(() -> Sentence.of("contradiction.no-entry"));
+        return new MatchResult.Contradiction(advice);
+    }
+
     private static MatchResult state(StatementRow row, LocalPayment local) {
         return switch (local.status()) {
             case SUCCESS, COMPENSATED ->
-                local.isEntered() || row.grossMinor() == 0
-                        ? new MatchResult.Matched(local.id())
-                        : new MatchResult.Contradiction(Sentence.of("contradiction.no-entry"));
+                local.isEntered() || row.grossMinor() == 0 ? new MatchResult.Matched(local.id()) : noEntry(row);
             case FAILED -> new MatchResult.TaskFailed(local.id());
             case PENDING, PROCESSING -> new MatchResult.TaskOpen(local.id());
         };

@@ -101,6 +101,10 @@ class FormatSpecificResultsTest extends ReconcileRig {
 
         assertThat(run(adyen, DAY, ADYEN_HEADER + settled).rows()).isEqualTo(Map.of("contradiction", 1L));
         assertThat(discrepancies()).singleElement().asString().startsWith("contradiction");
+        assertThat(rig().number("SELECT COUNT(*) FROM completeness_certificate WHERE body LIKE '%we booked EUR 0.00%'"))
+                .isEqualTo(1);
+        assertThat(rig().number("SELECT COUNT(*) FROM discrepancy WHERE detail LIKE '%--kind paid --reference PSP1%'"))
+                .isEqualTo(1);
 
         task("adyen-eu", "captured:MOD1", "PG-1", 4_990, "EUR");
         assertThat(reconciliation().run(adyen, DAY, false).rows()).isEqualTo(Map.of("matched", 1L));
