@@ -234,7 +234,7 @@ final class ConsoleSampleData {
         screens.put("saga", "/sagas/" + SAGA);
         screens.put("endpoint", "/endpoints/shop-stripe");
         screens.put("endpoint-unsigned", "/endpoints/shop-wise");
-        screens.put("replay", "/replay?from=2020-01-02");
+        screens.put("replay", "/tasks?replay=true&from=2020-01-02");
         screens.put("rejected-payload", "/rejected/" + seen.rejected() + "/payload");
         screens.put("audit-verify", "/audit/verify");
         screens.put("lane", "/lanes/orders");
@@ -245,7 +245,6 @@ final class ConsoleSampleData {
         screens.put("settings-few", "/settings?key=secrets");
         screens.put("edit", "/tasks/" + order + "/edit");
         for (String name : List.of(
-                "failed",
                 "rejected",
                 "conflicts",
                 "discrepancies",
