@@ -73,9 +73,8 @@ class DatabaseConnectionsTest {
                 Connection holder = gateway.database().connectAsRoot();
                 Statement sql = holder.createStatement()) {
             assertThat(gateway.stripe("shop", gateway.payment("A-1", 100))).isEqualTo(200);
-            holder.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
             holder.setAutoCommit(false);
-            sql.execute("SELECT * FROM ledger_entry FOR UPDATE");
+            sql.execute("INSERT INTO payment (payment_key) VALUES ('shop:pi_A-1')");
             gateway.runDueJobs();
             assertThat(gateway.log()).contains("call=\"book\" lock wait");
 
