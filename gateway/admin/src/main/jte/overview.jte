@@ -9,8 +9,9 @@
 @param List<Coverage> coverage
 @param Activity activity
 @param History history
+@param boolean isEncrypted
 @template.layout(context = context, title = context.text("common.overview"), content = @`
-<div class="lead"><div><h1>${context.text("common.overview")}</h1></div><span class="live" id="live-state" role="status" data-live="/overview/live">${context.text("common.as-of")} ${context.time(context.now())}</span></div>
+<div class="lead"><div><h1>${context.text("common.overview")}</h1>@if(!isEncrypted)<p>${context.text("overview.not-encrypted")} <a href="${context.text("overview.add-key-url")}">${context.text("overview.add-key")}</a></p>@endif</div><span class="live" id="live-state" role="status" data-live="/overview/live">${context.text("common.as-of")} ${context.time(context.now())}</span></div>
 @template.overviewStatus(context, now, coverage)
 @template.takings(context, activity)
 @template.history(context, history)

@@ -358,7 +358,13 @@ public final class AdminModule {
         Optional<OidcConfig> oidc = config().server().management().oidc();
         routes.addAll(new LoginPages(views, signIn(), stores.identity(), pendingForms, oidc.isPresent()).routes());
         oidc.ifPresent(settings -> routes.addAll(new OidcPages(oidcLogin(settings)).routes()));
-        routes.addAll(new OverviewPage(views, overview, this::coverage, new ActivityReader(stores.ledger()), history)
+        routes.addAll(new OverviewPage(
+                        views,
+                        overview,
+                        this::coverage,
+                        new ActivityReader(stores.ledger()),
+                        history,
+                        stores.isEncrypted())
                 .routes());
         routes.addAll(alerts.routes());
         routes.addAll(incidents.routes());

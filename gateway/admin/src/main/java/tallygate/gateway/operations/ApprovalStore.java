@@ -3,6 +3,7 @@ package tallygate.gateway.operations;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.task.TaskId;
 
 /**
  * Actions that need a second user. A request and its decision each commit with an audit entry; approving executes the
@@ -46,6 +47,9 @@ public interface ApprovalStore {
 
     /** The proposed payload of a pending edit. The read is audited. */
     Optional<byte[]> readDraft(long approval, Actor actor);
+
+    /** The rejected requests that name the customer of the task's payment. An erasure must decide about them. */
+    List<Long> rejectedRequestsOfCustomer(TaskId task);
 
     Outcome decide(long id, boolean isApproved, Actor actor, String note);
 

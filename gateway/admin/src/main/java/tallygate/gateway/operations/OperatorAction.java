@@ -3,6 +3,7 @@ package tallygate.gateway.operations;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tallygate.callback.EffectKind;
 import tallygate.callback.Sentence;
@@ -47,8 +48,17 @@ public sealed interface OperatorAction {
     @SuppressWarnings("ArrayRecordComponent")
     record EditPayload(TaskId task, byte[] content) implements OperatorAction {}
 
-    /** Erases the requests and payloads of the task's whole payment. Ids and amounts are kept. */
-    record ErasePayload(TaskId task) implements OperatorAction {}
+    /**
+     * Erases the requests and payloads of the task's whole payment, and of its customer's events that have no order.
+     * Ids and amounts are kept.
+     *
+     * @param rejected which of the customer's rejected requests to erase too; required if there are any
+     */
+    record ErasePayload(TaskId task, Optional<List<Long>> rejected) implements OperatorAction {
+        public ErasePayload(TaskId task) {
+            this(task, Optional.empty());
+        }
+    }
 
     /** Moves the task's payment to an order. */
     record AssignOrder(TaskId task, String order) implements OperatorAction {}

@@ -34,7 +34,7 @@ class CoreSqlTest {
             "MySqlOpenings.java names event_gap_mark",
             "intake needs an account's opening, which shares a row with the position of reconciliation's gap check",
             "MySqlPayloadVault.java names retention_mark",
-            "the row 'reencrypt' is the position of the core's re-encryption");
+            "the rows 'encrypt-TABLE' and 'reencrypt' are the positions of the core's encryption of stored rows");
 
     private static final Pattern COMMENT = Pattern.compile("(?m)^ *(/\\*\\*|\\*|//).*");
     private static final Pattern CONCATENATION = Pattern.compile("\"\\s*\\+\\s*\"");

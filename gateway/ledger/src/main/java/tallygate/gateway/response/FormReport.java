@@ -79,11 +79,11 @@ public record FormReport(StoredForm form, List<StoredForm> forms, List<Affected>
         boolean isStep = form.responder().isStep();
         String key = isStep ? "form.step-" : "form.route-";
         Sentence success =
-                successes().stream().findFirst().map(StoredForm::shown).orElseGet(() -> Sentence.of("form.none"));
+                successes().stream().findFirst().map(StoredForm::quoted).orElseGet(() -> Sentence.of("form.none"));
         Sentence detail = Sentence.of(
                 key + (form.verdict() == Verdict.FAILURE ? "failure" : "doubted"),
                 form.responder().name(),
-                form.shown(),
+                form.quoted(),
                 success,
                 count(),
                 sums(),

@@ -1,5 +1,6 @@
 package tallygate.gateway.response;
 
+import java.util.regex.Pattern;
 import tallygate.callback.Sentence;
 
 /**
@@ -15,6 +16,13 @@ public record StoredForm(
     public static final String OTHERS = "*";
 
     public static final int FORMS_MAX = 10;
+
+    /** A code, or a short word of any language. */
+    private static final String WORD = "(?:[!-~…]{0,40}|\\S{1,4})";
+
+    private static final Pattern WITHOUT_PHRASE =
+            Pattern.compile("long text|PHP fatal error|JSON array|text \"%1$s\"|\\w+(?: [\\w.:-]++=%1$s)*+"
+                    .formatted(WORD + "(?=[ \"]|$)"));
 
     /** The ordinals are stored. */
     public enum Verdict {
@@ -46,5 +54,13 @@ public record StoredForm(
 
     public Sentence shown() {
         return isOthers() ? Sentence.of("form.others") : Sentence.verbatim(form);
+    }
+
+    /**
+     * For texts that are stored, logged or sent. A phrase such as "cannot ship to Ann Lee" may name a customer, so the
+     * form's number stands for it.
+     */
+    public Sentence quoted() {
+        return isOthers() || WITHOUT_PHRASE.matcher(form).matches() ? shown() : Sentence.of("form.phrase", number);
     }
 }

@@ -31,7 +31,7 @@ public final class Masking {
     /** For a page. */
     public static String text(String content) {
         String masked = FieldMasker.mask(content);
-        masked = EMAIL.matcher(masked).replaceAll("••••");
+        masked = addresses(masked);
         masked = AUTHORIZATION.matcher(masked).replaceAll("$1 •••");
         return cards(ENCODED_DOCUMENT.matcher(masked).replaceAll("$1••••"));
     }
@@ -49,6 +49,11 @@ public final class Masking {
         }
         int scheme = LetterCase.lower(name).endsWith("authorization") ? value.indexOf(' ') : -1;
         return value.substring(0, scheme + 1) + "•••";
+    }
+
+    /** Masks e-mail addresses only. */
+    public static String addresses(String text) {
+        return EMAIL.matcher(text).replaceAll("••••");
     }
 
     /** Masks card numbers only, for stored and logged text. */

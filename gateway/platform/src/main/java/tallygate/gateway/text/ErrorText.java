@@ -3,6 +3,7 @@ package tallygate.gateway.text;
 import java.util.List;
 import tallygate.callback.Cause;
 import tallygate.callback.Sentence;
+import tallygate.gateway.privacy.Masking;
 
 /** Errors for the database and log lines: one line, printable, at most 512 characters. */
 public final class ErrorText {
@@ -19,11 +20,14 @@ public final class ErrorText {
         return of(text, CHARS_MAX);
     }
 
-    /** The same for a sentence. Its own words stay, and its arguments share the rest of the length. */
+    /**
+     * The same for a sentence. Its own words stay, and its arguments share the rest of the length. E-mail addresses
+     * are masked, since a shop may quote one as its reason.
+     */
     public static Sentence of(Sentence error) {
         int[] left = {CHARS_MAX - error.mapTexts(_ -> "").english().length()};
         return error.mapTexts(text -> {
-            String kept = left[0] < 2 ? "" : of(text, left[0]);
+            String kept = left[0] < 2 ? "" : of(Masking.addresses(text), left[0]);
             left[0] -= kept.length();
             return kept;
         });

@@ -77,8 +77,9 @@ public final class ChecklistCommand extends BaseCommand implements Callable<Inte
                 .feeds()
                 .forEach(feed -> fetcher.refusal(feed)
                         .ifPresent(why -> refusedDownloads.put(feed.account().source(), why)));
-        List<Checkpoint> points = new ArrayList<>(
-                new PaymentChecks(database.config(), database.bindings(), refusedDownloads, attested).evaluate());
+        List<Checkpoint> points =
+                new ArrayList<>(new PaymentChecks(database.config(), database.bindings(), refusedDownloads, attested)
+                        .evaluate(database.stores().vault().status()));
         points.add(
                 new ReceiverChecks(database.config(), database.bindings()).checkpoint(attested, database::lacksSecret));
         points.add(BookedChecks.routes(database.config(), database.stores().balances(BookingContext.NONE)));

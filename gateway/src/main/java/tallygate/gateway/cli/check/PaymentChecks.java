@@ -1,8 +1,16 @@
 package tallygate.gateway.cli.check;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tallygate.callback.Sentence;
 import tallygate.config.Credential;
 import tallygate.config.EndpointConfig;
@@ -12,10 +20,13 @@ import tallygate.config.text.Messages;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.LostWebhooksFactory;
 import tallygate.gateway.cli.check.Checkpoint.BilingualText;
+import tallygate.gateway.privacy.PayloadVault;
 import tallygate.gateway.reconcile.books.Coverage;
 
 /** The go-live checks for endpoints: whether real payments are live, reconciled and protected. */
 final class PaymentChecks {
+    private static final String NOTHING = "nothing-found";
+
     private final GatewayConfig config;
     private final EndpointBindings bindings;
     private final Map<String, Sentence> refusedDownloads;
@@ -33,11 +44,33 @@ final class PaymentChecks {
         this.attested = attested;
     }
 
-    List<Checkpoint> evaluate() {
-        return List.of(
-                check("live-keys", endpoints(PaymentChecks::isForTesting)),
-                reconciliation(),
-                check("encryption", config.privacy().keys().isEmpty() ? List.of("privacy.keys") : List.of()));
+    List<Checkpoint> evaluate(PayloadVault.Standing vault) {
+        return List.of(check("live-keys", endpoints(PaymentChecks::isForTesting)), reconciliation(), encryption(vault));
+    }
+
+    private Checkpoint encryption(PayloadVault.Standing vault) {
+        Path downloads = config.dataDir().resolve("statements");
+        String finding = !vault.isOn()
+                ? "encryption.no-key"
+                : vault.reencryption().isPresent()
+                        ? "encryption.running"
+                        : hasOldFiles(downloads) ? "encryption.files" : NOTHING;
+        return checked("encryption", finding, downloads);
+    }
+
+    /** Versions before 0.13.0 kept each download. A newer file may be on its way. */
+    private static boolean hasOldFiles(Path folder) {
+        long yesterday = Clock.systemUTC().instant().minus(Duration.ofDays(1)).toEpochMilli();
+        try (Stream<Path> files = Files.find(
+                folder,
+                2,
+                (_, file) -> file.isRegularFile() && file.lastModifiedTime().toMillis() < yesterday)) {
+            return files.findAny().isPresent();
+        } catch (NoSuchFileException _) {
+            return false;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private List<String> endpoints(Predicate<EndpointConfig> isFaulty) {
@@ -91,16 +124,19 @@ final class PaymentChecks {
     }
 
     private Checkpoint check(String key, List<String> faults) {
-        BilingualText title = text(key + ".title", "");
-        if (config.endpoints().isEmpty()) {
-            return Checkpoint.notApplicable(key, title, text("no-endpoints", ""));
-        }
-        BilingualText found = text(faults.isEmpty() ? "nothing-found" : key + ".found", String.join("; ", faults));
+        return config.endpoints().isEmpty()
+                ? Checkpoint.notApplicable(key, text(key + ".title", ""), text("no-endpoints", ""))
+                : checked(key, faults.isEmpty() ? NOTHING : key + ".found", String.join("; ", faults));
+    }
+
+    /** @param finding the key of a message */
+    private Checkpoint checked(String key, String finding, Object argument) {
+        BilingualText found = text(finding, argument);
         BilingualText stated = Attestation.words(attested, key);
         return Checkpoint.evaluated(
                 key,
-                title,
-                faults.isEmpty() || attested.containsKey(key),
+                text(key + ".title", ""),
+                finding.equals(NOTHING) || attested.containsKey(key),
                 new BilingualText(found.english() + stated.english(), found.chinese() + stated.chinese()),
                 text(key + ".remedy", ""));
     }

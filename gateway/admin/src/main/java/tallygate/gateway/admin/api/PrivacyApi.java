@@ -9,6 +9,7 @@ import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.Input;
+import tallygate.gateway.admin.web.ValueType;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction.EditPayload;
@@ -28,6 +29,8 @@ public final class PrivacyApi {
      * @param content text, which becomes UTF-8
      */
     public record Edit(String content, String reason) {}
+
+    public record Erase(String reason, Optional<List<String>> rejected) {}
 
     /** @param from ISO 8601, for example 2026-11-30T08:00:00Z */
     public record Revoke(@Input(Input.Rule.EPOCH_SECONDS) Instant from, String reason) {}
@@ -87,7 +90,7 @@ public final class PrivacyApi {
                 approvalRoute("/api/v1/tasks/{id}/content", Permission.OPERATE, "payloads.edit", this::edit)
                         .body(Edit.class),
                 approvalRoute("/api/v1/tasks/{id}/erase", Permission.OPERATE, "payloads.erase", this::erase)
-                        .body(TasksApi.Why.class),
+                        .body(Erase.class),
                 approvalRoute(
                                 "/api/v1/endpoints/{endpoint}/keys/{key}/revoke",
                                 Permission.CONFIGURE,
@@ -139,9 +142,17 @@ public final class PrivacyApi {
     }
 
     private AdminResponse erase(AdminRequest call) {
-        long approval =
-                approvals.request(new ErasePayload(new TaskId(call.id("id"))), call.actor(), TasksApi.reason(call));
+        Erase request = call.body(Erase.class);
+        long approval = approvals.request(erasure(call, request.rejected()), call.actor(), request.reason());
         return TasksApi.requested(approvals, approval);
+    }
+
+    public static ErasePayload erasure(AdminRequest call, Optional<List<String>> rejected) {
+        return new ErasePayload(
+                new TaskId(call.id("id")),
+                rejected.map(ids -> ids.stream()
+                        .map(id -> ValueType.WHOLE.read("rejected", id))
+                        .toList()));
     }
 
     private AdminResponse revoke(AdminRequest call) {

@@ -20,13 +20,16 @@ public final class OverviewPage {
     private final Supplier<List<Coverage>> coverage;
     private final ActivityReader activity;
     private final HistoryApi history;
+    private final boolean isEncrypted;
 
     public OverviewPage(
             Views views,
             OverviewReader overview,
             Supplier<List<Coverage>> coverage,
             ActivityReader activity,
-            HistoryApi history) {
+            HistoryApi history,
+            boolean isEncrypted) {
+        this.isEncrypted = isEncrypted;
         this.views = views;
         this.overview = overview;
         this.coverage = coverage;
@@ -53,6 +56,8 @@ public final class OverviewPage {
                         coverage.get(),
                         "activity",
                         activity.read(context.now(), context.zone()),
+                        "isEncrypted",
+                        isEncrypted,
                         "history",
                         history.lastDay(context.alertWording().language())));
     }

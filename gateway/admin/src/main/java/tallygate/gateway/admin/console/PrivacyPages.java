@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import tallygate.gateway.admin.api.PrivacyApi;
 import tallygate.gateway.admin.console.view.Listing;
 import tallygate.gateway.admin.console.view.Listing.Cell;
 import tallygate.gateway.admin.console.view.Listing.Field;
@@ -23,7 +25,6 @@ import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.operations.OperatorAction.EditPayload;
-import tallygate.gateway.operations.OperatorAction.ErasePayload;
 import tallygate.gateway.operations.OperatorAction.ReencryptPayloads;
 import tallygate.gateway.operations.OperatorAction.RevokeKey;
 import tallygate.gateway.operations.OperatorAction.RewrapKeys;
@@ -69,10 +70,7 @@ public final class PrivacyPages {
                 AdminRoute.get("/tasks/{id}/edit", Permission.PAYLOAD, this::editing),
                 AdminRoute.post("/tasks/{id}/edit", Permission.OPERATE, this::edit)
                         .requiringConfirmation(),
-                AdminRoute.post(
-                                "/tasks/{id}/erase",
-                                Permission.OPERATE,
-                                call -> request(call, new ErasePayload(new TaskId(call.id("id")))))
+                AdminRoute.post("/tasks/{id}/erase", Permission.OPERATE, this::erase)
                         .requiringConfirmation(),
                 AdminRoute.get("/approvals/{id}/content", Permission.PAYLOAD, this::draft));
     }
@@ -149,8 +147,16 @@ public final class PrivacyPages {
 
     /** The current payload stays masked, so the new one must be entered in full. */
     private AdminResponse editing(AdminRequest call) {
-        TaskContent held = read(call, new TaskId(call.id("id")));
-        return views.page(call, "edit", Map.of("id", call.path("id"), "text", masked(held.content())));
+        var task = new TaskId(call.id("id"));
+        String text = masked(read(call, task).content());
+        return views.page(
+                call,
+                "edit",
+                Map.of("id", call.path("id"), "text", text, "rejected", approvals.rejectedRequestsOfCustomer(task)));
+    }
+
+    private AdminResponse erase(AdminRequest call) {
+        return request(call, PrivacyApi.erasure(call, Optional.of(call.forms("rejected"))));
     }
 
     private static String masked(byte[] content) {

@@ -9,6 +9,7 @@ import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.discrepancy.MySqlDiscrepancyStore;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.payment.Corrections;
 import tallygate.gateway.mysql.response.FormRows;
@@ -31,8 +32,11 @@ final class AnswerDoubtHandler extends ActionHandler<AnswerDoubt> {
     private static final String NAME = "discrepancy-answer";
     private static final String RESEND = " resend";
 
-    AnswerDoubtHandler() {
+    private final PayloadCipher cipher;
+
+    AnswerDoubtHandler(PayloadCipher cipher) {
         super(AnswerDoubt.class, List.of(NAME), Permission.OPERATE);
+        this.cipher = cipher;
     }
 
     @Override
@@ -42,7 +46,7 @@ final class AnswerDoubtHandler extends ActionHandler<AnswerDoubt> {
                         action.answer() != Answer.FIRST_FAILURE || found.first().isPresent())
                 .orElseThrow(() -> refused("the answer does not apply to discrepancy " + action.discrepancy()));
         String name = report.form().responder().name();
-        Sentence form = report.form().shown();
+        Sentence form = report.form().quoted();
         Sentence summary = switch (action.answer()) {
             case SUCCESS ->
                 Sentence.of("effect.form-success", name, form, report.count(), report.sums(), report.orders());
@@ -55,7 +59,7 @@ final class AnswerDoubtHandler extends ActionHandler<AnswerDoubt> {
                         "effect.form-first-failure",
                         name,
                         form,
-                        report.first().orElseThrow().shown());
+                        report.first().orElseThrow().quoted());
         };
         return new Proposal(
                 new Approval.Action(NAME, "discrepancy", Long.toString(action.discrepancy())),
@@ -82,7 +86,7 @@ final class AnswerDoubtHandler extends ActionHandler<AnswerDoubt> {
         StoredForm form = report.form();
         Answer answer = Answer.valueOf(approved.detail().replace(RESEND, ""));
         Verdict verdict = answer == Answer.FAILURE ? Verdict.FAILURE : Verdict.SUCCESS;
-        var rows = new FormRows(session);
+        var rows = new FormRows(session, cipher);
         if (answer == Answer.FIRST_FAILURE) {
             rows.decide(report.first().orElseThrow(), Verdict.FAILURE);
         }
@@ -127,13 +131,13 @@ final class AnswerDoubtHandler extends ActionHandler<AnswerDoubt> {
         return resent;
     }
 
-    private static Optional<FormReport> lockReport(JdbcSession session, long discrepancy) throws SQLException {
+    private Optional<FormReport> lockReport(JdbcSession session, long discrepancy) throws SQLException {
         Optional<DiscrepancyRow> row = MySqlDiscrepancyStore.find(session, discrepancy);
         Optional<Responder> responder = row.map(DiscrepancyRow::finding).flatMap(FormReport::responderOf);
         if (responder.isEmpty()) {
             return Optional.empty();
         }
-        var rows = new FormRows(session);
+        var rows = new FormRows(session, cipher);
         rows.lock(responder.get());
         return rows.report(responder.get(), row.orElseThrow().finding().reference());
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import tallygate.callback.Sentence;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.mysql.encryption.ContentColumn;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
@@ -38,6 +39,20 @@ final class EditPayloadHandler extends ActionHandler<EditPayload> {
     private static final String SAVE_HISTORY = """
         INSERT INTO payload_history (task_id, approval_id, content, payload_key, content_digest) VALUES (?, ?, ?, ?, ?)
         """;
+
+    static final ContentColumn DRAFTS = ContentColumn.of(
+                    "payload_draft",
+                    "content",
+                    List.of("approval_id"),
+                    row -> contentAad(
+                            "payload_draft", TaskId.of(row.getString("object_id")), row.getBytes("content_digest")))
+            .with(new ContentColumn.Scan(
+                    "t.*, a.object_id", "payload_draft t JOIN approval a ON a.id = t.approval_id", "t.approval_id"));
+    static final ContentColumn HISTORY = ContentColumn.of(
+            "payload_history",
+            "content",
+            List.of("task_id", "approval_id"),
+            row -> contentAad("payload_history", new TaskId(row.getLong("task_id")), row.getBytes("content_digest")));
 
     private final PayloadCipher cipher;
 

@@ -25,7 +25,10 @@ import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.TaskId;
 import tallygate.signature.RawRequest;
 
-/** Erases the requests of a payment, wherever they are stored: all of them, or none while one is still needed. */
+/**
+ * Erases the requests of a payment and of its customer's events without an order, wherever they are stored: all of
+ * them, or none while one is still needed.
+ */
 final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
     private static final String NAME = "payload-erase";
     private static final String EXISTS = "SELECT id FROM async_task WHERE id = ?";
@@ -79,9 +82,13 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
         SELECT 1 FROM discrepancy FORCE INDEX (k_task) WHERE task_id = ? AND kind = ? AND status <> {discrepancy.resolved}
         """;
 
-    /** A saga that has started without an order keeps none when its task gets one. */
+    /**
+     * Those that the task has started, and those that the shop has started for its order. A saga that has started
+     * without an order keeps none when its task gets one.
+     */
     private static final String SAGAS = """
-        SELECT s.id FROM async_task t JOIN saga_instance s ON s.biz_id = t.biz_id AND s.task_id = t.id WHERE t.id = ?
+        SELECT s.id FROM async_task t JOIN saga_instance s ON s.biz_id = t.biz_id
+         WHERE t.id = ? AND (s.task_id = t.id OR s.task_id IS NULL AND t.biz_id <> '')
          UNION
         SELECT id FROM saga_instance FORCE INDEX (k_biz) WHERE biz_id = '' AND task_id = ?
         """;
@@ -103,6 +110,11 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
         }
     }
 
+    /** A line of a request's detail, before the state of the payment's payloads. Each is followed by an id. */
+    private static final String EVENT = "event ";
+
+    private static final String REJECTED = "rejected ";
+
     private final PayloadCipher cipher;
 
     ErasePayloadHandler(PayloadCipher cipher) {
@@ -113,11 +125,62 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
     @Override
     public Proposal propose(JdbcSession session, ErasePayload action) throws SQLException {
         TaskId task = action.task();
+        var traces = new CustomerTraces(session, cipher, task);
+        List<Long> rejected = confirmed(traces.rejectedRequests(), action.rejected());
+        List<Long> events = traces.eventsWithoutOrder();
         Scope scope = lockScope(session, task);
         // A repetition succeeds, because a script may erase each event of a payment in turn.
         if (!session.prepare(EXISTS, task).exists()) {
             throw ActionHandler.refused(task, "does not exist");
         }
+        requireUnused(session, scope, task);
+        for (long event : events) {
+            requireUnused(session, lockScope(session, new TaskId(event)), task);
+        }
+        Sentence summary = scope.neighbours().isEmpty()
+                ? Sentence.of("effect.erase", task)
+                : Sentence.of("effect.erase-batch", task, scope.neighbours().size());
+        return new Proposal(
+                ActionHandler.onTask(NAME, task),
+                lines(EVENT, events) + lines(REJECTED, rejected) + scope.state(),
+                summary.append(Sentence.of(
+                                "effect.erase-payment", scope.payloads().size()))
+                        .append(events.isEmpty() ? Sentence.EMPTY : Sentence.of("effect.erase-events", events.size()))
+                        .append(
+                                rejected.isEmpty()
+                                        ? Sentence.EMPTY
+                                        : Sentence.of("effect.erase-rejected", join(rejected)))
+                        .append(TaskAmounts.summary(session, List.of(task))));
+    }
+
+    /** A rejected request may be a genuine payment, of which it is the only record. */
+    private static List<Long> confirmed(List<Long> found, Optional<List<Long>> chosen) {
+        if (chosen.map(found::containsAll).orElse(found.isEmpty())) {
+            return chosen.orElse(List.of());
+        }
+        throw new StoreException(
+                StoreException.Kind.REFUSED,
+                found.isEmpty()
+                        ? Sentence.of("outcome.erase-no-rejected")
+                        : Sentence.of("outcome.erase-rejected", join(found)));
+    }
+
+    private static String join(List<Long> ids) {
+        return ids.stream().map(Object::toString).collect(Collectors.joining(", "));
+    }
+
+    private static String lines(String prefix, List<Long> ids) {
+        return ids.stream().map(id -> prefix + id + "\n").collect(Collectors.joining());
+    }
+
+    private static List<Long> ids(String prefix, String detail) {
+        return detail.lines()
+                .filter(line -> line.startsWith(prefix))
+                .map(line -> Long.valueOf(line.substring(prefix.length())))
+                .toList();
+    }
+
+    private static void requireUnused(JdbcSession session, Scope scope, TaskId task) throws SQLException {
         Optional<String> unfinished = unfinishedWork(session, scope);
         if (unfinished.isPresent()) {
             throw ActionHandler.refused(task, "cannot be erased yet: " + unfinished.get() + " still needs its payload");
@@ -125,24 +188,42 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
         if (isPaidButUndone(session, scope)) {
             throw new StoreException(StoreException.Kind.REFUSED, Sentence.of("outcome.erase-undone", task));
         }
-        Sentence summary = scope.neighbours().isEmpty()
-                ? Sentence.of("effect.erase", task)
-                : Sentence.of("effect.erase-batch", task, scope.neighbours().size());
-        return new Proposal(
-                ActionHandler.onTask(NAME, task),
-                scope.state(),
-                summary.append(Sentence.of(
-                                "effect.erase-payment", scope.payloads().size()))
-                        .append(TaskAmounts.summary(session, List.of(task))));
+    }
+
+    private static boolean isInUse(JdbcSession session, Scope scope) throws SQLException {
+        return unfinishedWork(session, scope).isPresent() || isPaidButUndone(session, scope);
     }
 
     @Override
     public Optional<Change> execute(JdbcSession session, Approved approved) throws SQLException {
         Scope scope = lockScope(session, approved.task());
-        boolean hasChanged = !scope.payloads().isEmpty() && !scope.state().equals(approved.detail());
-        if (hasChanged || unfinishedWork(session, scope).isPresent() || isPaidButUndone(session, scope)) {
+        List<Long> events = ids(EVENT, approved.detail());
+        List<Long> rejected = ids(REJECTED, approved.detail());
+        String detail = lines(EVENT, events) + lines(REJECTED, rejected) + scope.state();
+        if ((!scope.payloads().isEmpty() && !detail.equals(approved.detail())) || isInUse(session, scope)) {
             return Optional.empty();
         }
+        for (long event : events) {
+            if (isInUse(session, lockScope(session, new TaskId(event)))) {
+                return Optional.empty();
+            }
+        }
+        erase(session, scope);
+        for (long event : events) {
+            // Read again, since it may share a request with what has just been erased.
+            erase(session, lockScope(session, new TaskId(event)));
+        }
+        for (long request : rejected) {
+            session.update(ERASE_REJECTION, request);
+        }
+        String digests = scope.payloads().stream()
+                .map(task -> HexFormat.of().formatHex(task.digest()))
+                .distinct()
+                .collect(Collectors.joining(","));
+        return Optional.of(new Change("content_sha256=" + TextColumns.truncate(digests, 16_000), "erased"));
+    }
+
+    private void erase(JdbcSession session, Scope scope) throws SQLException {
         for (TaskId task : scope.tasks()) {
             new BatchRequests(session, cipher).delete(task);
             erase(session, task);
@@ -157,11 +238,6 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
                 session.update(ERASE_REJECTION, rejection);
             }
         }
-        String digests = scope.payloads().stream()
-                .map(task -> HexFormat.of().formatHex(task.digest()))
-                .distinct()
-                .collect(Collectors.joining(","));
-        return Optional.of(new Change("content_sha256=" + TextColumns.truncate(digests, 16_000), "erased"));
     }
 
     /** Locks the tasks, so that none is reopened during the erasure. */
@@ -209,7 +285,6 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
         return false;
     }
 
-    /** The rows of the sagas that the task has started. */
     private static List<Long> sagas(JdbcSession session, TaskId task) throws SQLException {
         return session.prepare(SAGAS, task, task).list(row -> row.getLong("id"));
     }

@@ -14,6 +14,7 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.mysql.approval.ActionHandler.Change;
 import tallygate.gateway.mysql.approval.ActionHandler.Proposal;
 import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.encryption.ContentColumn;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.identity.RequesterRights;
 import tallygate.gateway.mysql.identity.Rights;
@@ -73,7 +74,11 @@ public final class MySqlApprovalStore implements ApprovalStore {
            AND NOT EXISTS (SELECT 1 FROM approval again WHERE again.id > a.id AND again.object_id = a.object_id AND again.detail = a.detail)
         """;
 
+    /** The drafts of edits, and the payloads that they have replaced. */
+    public static final List<ContentColumn> CONTENT = List.of(EditPayloadHandler.DRAFTS, EditPayloadHandler.HISTORY);
+
     private final Transactor transactor;
+    private final PayloadCipher cipher;
     private final boolean isRequired;
     private final EditPayloadHandler edits;
     private final List<ActionHandler<?>> handlers;
@@ -85,11 +90,12 @@ public final class MySqlApprovalStore implements ApprovalStore {
             AdjustmentTasks adjustments,
             boolean isRequired) {
         this.transactor = transactor;
+        this.cipher = cipher;
         this.isRequired = isRequired;
         this.edits = new EditPayloadHandler(cipher);
         this.handlers = List.of(
                 new AdjustHandler(adjustments, lanes, cipher),
-                new AnswerDoubtHandler(),
+                new AnswerDoubtHandler(cipher),
                 new AssignOrderHandler(),
                 new DeliverMissingHandler(),
                 edits,
@@ -119,6 +125,13 @@ public final class MySqlApprovalStore implements ApprovalStore {
         return handlers.stream()
                 .filter(handler -> handler.names().contains(target.name()))
                 .findFirst();
+    }
+
+    @Override
+    public List<Long> rejectedRequestsOfCustomer(TaskId task) {
+        return transactor.read(
+                "find a customer's rejected requests",
+                session -> new CustomerTraces(session, cipher, task).rejectedRequests());
     }
 
     @Override

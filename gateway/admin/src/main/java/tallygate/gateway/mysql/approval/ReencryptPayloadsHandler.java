@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import tallygate.callback.Sentence;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.mysql.encryption.MySqlPayloadVault;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.operations.OperatorAction.ReencryptPayloads;
@@ -12,8 +13,6 @@ import tallygate.gateway.operations.OperatorAction.ReencryptPayloads;
 /** Starts a re-encryption, which a background job carries out. */
 final class ReencryptPayloadsHandler extends ActionHandler<ReencryptPayloads> {
     private static final String NAME = "payload-reencrypt";
-    private static final String START_REENCRYPTION =
-            "INSERT INTO retention_mark (name) VALUES ('reencrypt') ON DUPLICATE KEY UPDATE last_id = 0";
 
     private final PayloadCipher cipher;
 
@@ -32,7 +31,7 @@ final class ReencryptPayloadsHandler extends ActionHandler<ReencryptPayloads> {
         if (!NewestKey.isUnchanged(cipher, approved)) {
             return Optional.empty();
         }
-        session.update(START_REENCRYPTION);
+        MySqlPayloadVault.beginReencryption(session);
         return Optional.of(new Change("", "begun"));
     }
 }

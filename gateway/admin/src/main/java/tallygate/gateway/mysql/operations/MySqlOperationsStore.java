@@ -10,14 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.FailedCall;
-import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditRow;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.encryption.AttemptResponses;
+import tallygate.gateway.mysql.encryption.ConflictRequests;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
-import tallygate.gateway.mysql.encryption.RequestBytes;
-import tallygate.gateway.mysql.ingest.InsertConflictResolver;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -34,13 +32,11 @@ import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.operations.TaskStatusCounts;
 import tallygate.gateway.operations.TimelineEntry;
-import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
-import tallygate.signature.RawRequest;
 
 /** Runs the console's queries and audits payload reads. */
 public final class MySqlOperationsStore implements OperationsStore {
@@ -205,25 +201,8 @@ public final class MySqlOperationsStore implements OperationsStore {
                     AuditSql.write(
                             session, actor, new AuditSql.Entry("payload-read", "conflict", conflict, "", "", ""));
 
-                    return conflicting(row);
+                    return ConflictRequests.read(row, cipher);
                 }));
-    }
-
-    private TaskContent conflicting(Row row) throws SQLException {
-        int key = row.getInt("payload_key");
-        if (key != 0) {
-            byte[] bound = InsertConflictResolver.conflictAad(
-                    new TaskId(row.getLong("task_id")), row.getBytes("content_digest"));
-            return PayloadCipher.unpack(
-                    cipher.decryptOrFail(new PayloadCipher.Ciphertext(key, row.getBytes("request")), bound));
-        }
-        try {
-            RawRequest request = RequestBytes.whole(row.bytes("request"));
-            byte[] content = row.getBytes("content");
-            return new TaskContent(request, content == null ? request.body() : content);
-        } catch (IllegalArgumentException e) {
-            throw new StoreException(StoreException.Kind.REFUSED, Sentence.of("outcome.request-unreadable", e));
-        }
     }
 
     @Override

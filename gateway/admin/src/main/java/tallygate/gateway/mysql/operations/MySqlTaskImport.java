@@ -1,6 +1,9 @@
 package tallygate.gateway.mysql.operations;
 
 import java.sql.SQLException;
+import tallygate.gateway.mysql.encryption.ContentColumn;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
+import tallygate.gateway.mysql.encryption.PayloadRows;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.IdWindow;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -14,8 +17,10 @@ public final class MySqlTaskImport implements TaskImport {
     private static final String EVENT_ID = "CAST(CONVERT(l.event_id USING utf8mb4) AS BINARY)";
 
     private final Transactor transactor;
+    private final PayloadCipher cipher;
 
-    public MySqlTaskImport(Transactor transactor) {
+    public MySqlTaskImport(Transactor transactor, PayloadCipher cipher) {
+        this.cipher = cipher;
         this.transactor = transactor;
     }
 
@@ -73,6 +78,7 @@ public final class MySqlTaskImport implements TaskImport {
                         + " were not imported, rolled back: run it again; if that fails too, look for statuses"
                         + " other than 0 to 4");
             }
+            encrypt(session, origin, afterId, window.lastId());
             return new Chunk(window.lastId(), window.rows(), added);
         });
     }
@@ -89,6 +95,16 @@ public final class MySqlTaskImport implements TaskImport {
         String sql = "SELECT COALESCE(MAX(w.id), 0) AS last_id, COUNT(*) AS total FROM (SELECT id FROM " + table(origin)
                 + " WHERE id > ? ORDER BY id LIMIT ?) w";
         return session.prepare(sql, afterId, rowsMax).one(IdWindow::read);
+    }
+
+    private void encrypt(JdbcSession session, Origin origin, long afterId, long lastId) throws SQLException {
+        String sql =
+                "SELECT t.id FROM " + table(origin) + " l STRAIGHT_JOIN async_task t ON t.source = ? AND t.event_id = "
+                        + EVENT_ID + " WHERE l.id > ? AND l.id <= ? AND t.payload_key = 0";
+        for (long id : session.prepare(sql, IdColumns.column(origin.source()), afterId, lastId)
+                .list(row -> row.getLong("id"))) {
+            PayloadRows.CONTENT.encrypt(session, cipher, new ContentColumn.Range(id - 1, id));
+        }
     }
 
     private static long missing(JdbcSession session, Origin origin, long afterId, long lastId) throws SQLException {

@@ -1,11 +1,15 @@
 package tallygate.gateway.mysql.response;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.discrepancy.MySqlDiscrepancyStore;
+import tallygate.gateway.mysql.encryption.ContentColumn;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
@@ -18,7 +22,15 @@ import tallygate.gateway.task.EffectKeys;
 
 /** Reads, reports and decides forms inside the caller's transaction. */
 public final class FormRows {
-    static final String COLUMNS = "is_step, sender, number, form, verdict, is_first, source";
+    static final String COLUMNS = "is_step, sender, number, form, verdict, is_first, source, payload_key";
+
+    public static final ContentColumn FORM = ContentColumn.of(
+            "response_form", "form", List.of("id"), row -> formAad(row.getString("sender"), row.getInt("number")));
+    public static final ContentColumn SAMPLE = ContentColumn.of(
+            "doubted_response",
+            "sample",
+            List.of("form_id", "task_id", "saga_id"),
+            row -> sampleAad(row.getLong("task_id"), row.getString("saga_id")));
 
     /** How many deliveries or sagas are looked up when a form ceases to be a success. */
     private static final int HISTORY_MAX = 10_000;
@@ -37,7 +49,7 @@ public final class FormRows {
 
     /** A row is written just before its delivery's outcome. One that was sent again since has another epoch. */
     private static final String DELIVERIES = """
-        SELECT d.task_id, d.saga_id, d.sample, t.biz_id, t.source, t.amount_minor, t.currency, t.payment_flags, t.payment_facts,
+        SELECT d.task_id, d.saga_id, d.sample, d.payload_key, t.biz_id, t.source, t.amount_minor, t.currency, t.payment_flags, t.payment_facts,
                CONCAT(t.status, '.', t.lease_epoch, '.', t.retry_count) AS version
           FROM doubted_response d FORCE INDEX (PRIMARY)
           STRAIGHT_JOIN async_task t FORCE INDEX (PRIMARY) ON t.id = d.task_id
@@ -47,9 +59,9 @@ public final class FormRows {
         """;
 
     private static final String SAGAS = """
-        SELECT d.task_id, d.saga_id, d.sample, s.biz_id, t.source, t.amount_minor, t.currency, t.payment_flags, t.payment_facts,
+        SELECT d.task_id, d.saga_id, d.sample, d.payload_key, s.biz_id, t.source, t.amount_minor, t.currency, t.payment_flags, t.payment_facts,
                '' AS version
-          FROM (SELECT task_id, saga_id, sample FROM doubted_response WHERE form_id = ? LIMIT ?) d
+          FROM (SELECT task_id, saga_id, sample, payload_key FROM doubted_response WHERE form_id = ? LIMIT ?) d
           STRAIGHT_JOIN saga_instance s ON s.saga_id = d.saga_id
           LEFT JOIN async_task t ON t.id = s.task_id
          ORDER BY s.id
@@ -85,16 +97,27 @@ public final class FormRows {
         """;
 
     private final JdbcSession session;
+    private final PayloadCipher cipher;
 
-    public FormRows(JdbcSession session) {
+    public FormRows(JdbcSession session, PayloadCipher cipher) {
         this.session = session;
+        this.cipher = cipher;
     }
 
-    static StoredForm read(Row row) throws SQLException {
+    static byte[] formAad(String responder, int number) {
+        return PayloadCipher.aad("response_form", (responder + "#" + number).getBytes(UTF_8));
+    }
+
+    static byte[] sampleAad(long task, String saga) {
+        return PayloadCipher.aad("doubted_response", (task + saga).getBytes(UTF_8));
+    }
+
+    /** A form that cannot be decrypted matches no response, so the same one is asked about again. */
+    StoredForm read(Row row) throws SQLException {
         return new StoredForm(
                 new Responder(row.getBoolean("is_step"), row.getString("sender")),
                 row.getInt("number"),
-                row.getString("form"),
+                new String(FORM.readOrEmpty(row, cipher), UTF_8),
                 Verdict.values()[row.getInt("verdict")],
                 row.getBoolean("is_first"),
                 row.getString("source"));
@@ -102,13 +125,13 @@ public final class FormRows {
 
     List<StoredForm> forms(Responder responder) throws SQLException {
         return session.prepare(OF_RESPONDER, responder.isStep(), responder.name())
-                .list(FormRows::read);
+                .list(this::read);
     }
 
     /** Locks the responder's forms. Take this lock before that of a discrepancy. */
     public List<StoredForm> lock(Responder responder) throws SQLException {
         return session.prepare(OF_RESPONDER + " FOR UPDATE", responder.isStep(), responder.name())
-                .list(FormRows::read);
+                .list(this::read);
     }
 
     /** @param reference of the form's discrepancy */
@@ -118,7 +141,7 @@ public final class FormRows {
             if (form.reference().equals(reference)) {
                 List<Affected> found = session.prepare(
                                 responder.isStep() ? SAGAS : DELIVERIES, id(form), FormReport.LISTED_MAX + 1)
-                        .list(FormRows::affected);
+                        .list(this::affected);
                 List<Affected> listed = found.subList(0, Math.min(found.size(), FormReport.LISTED_MAX));
                 return Optional.of(new FormReport(form, forms, listed, found.size() > listed.size()));
             }
@@ -126,7 +149,7 @@ public final class FormRows {
         return Optional.empty();
     }
 
-    private static Affected affected(Row row) throws SQLException {
+    private Affected affected(Row row) throws SQLException {
         String movement = row.getLong("task_id") + row.getString("saga_id");
         Optional<Money> money = Optional.empty();
         if (row.has("amount_minor")) {
@@ -143,7 +166,7 @@ public final class FormRows {
                 movement,
                 money,
                 row.getString("version"),
-                row.getString("sample"));
+                new String(SAMPLE.readOrEmpty(row, cipher), UTF_8));
     }
 
     private long id(StoredForm form) throws SQLException {

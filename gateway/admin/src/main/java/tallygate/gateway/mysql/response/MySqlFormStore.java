@@ -1,5 +1,7 @@
 package tallygate.gateway.mysql.response;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,6 +9,8 @@ import java.util.Optional;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
+import tallygate.gateway.mysql.encryption.PayloadCipher.Ciphertext;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
@@ -31,24 +35,26 @@ public final class MySqlFormStore implements FormStore, FormReports {
         """.formatted(FormRows.COLUMNS);
 
     private static final String ADD = """
-        INSERT INTO response_form (is_step, sender, number, form, verdict, is_first, source) VALUES (?, ?, ?, ?, ?, ?, ?)
+        INSERT INTO response_form (is_step, sender, number, form, verdict, is_first, source, payload_key) VALUES (?, ?, ?, ?, ?, ?, ?, ?)
         ON DUPLICATE KEY UPDATE id = id
         """;
 
     private static final String LOCK_SHARED = """
-        SELECT id, verdict FROM response_form WHERE is_step = ? AND sender = ? AND number = ? AND form = ? LOCK IN SHARE MODE
+        SELECT id, verdict FROM response_form WHERE is_step = ? AND sender = ? AND number = ? LOCK IN SHARE MODE
         """;
 
     private static final String ADD_DOUBT = """
-        INSERT INTO doubted_response (form_id, task_id, saga_id, lease_epoch, sample) VALUES (?, ?, ?, ?, ?)
+        INSERT INTO doubted_response (form_id, task_id, saga_id, lease_epoch, sample, payload_key) VALUES (?, ?, ?, ?, ?, ?)
         ON DUPLICATE KEY UPDATE lease_epoch = GREATEST(lease_epoch, ?), is_reported = FALSE
         """;
 
     private record Locked(long id, Verdict verdict) {}
 
     private final Transactor transactor;
+    private final PayloadCipher cipher;
 
-    public MySqlFormStore(Transactor transactor) {
+    public MySqlFormStore(Transactor transactor, PayloadCipher cipher) {
+        this.cipher = cipher;
         this.transactor = transactor;
     }
 
@@ -57,7 +63,7 @@ public final class MySqlFormStore implements FormStore, FormReports {
         return transactor.read("read response forms", session -> {
             var snapshot = new Snapshot(new ArrayList<>(), new ArrayList<>());
             session.prepare(ALL).forEach(row -> {
-                StoredForm form = FormRows.read(row);
+                StoredForm form = new FormRows(session, cipher).read(row);
                 snapshot.forms().add(form);
                 if (row.has("unreported")) {
                     snapshot.unreported().add(form);
@@ -69,23 +75,26 @@ public final class MySqlFormStore implements FormStore, FormReports {
 
     @Override
     public boolean add(StoredForm form) {
+        Ciphertext text = cipher.encrypt(
+                form.form().getBytes(UTF_8), FormRows.formAad(form.responder().name(), form.number()));
         return transactor.update(
                         "add response form",
                         ADD,
                         form.responder().isStep(),
                         form.responder().name(),
                         form.number(),
-                        form.form(),
+                        text.bytes(),
                         form.verdict().ordinal(),
                         form.isFirst(),
-                        TextColumns.truncate(form.source(), 255))
+                        TextColumns.truncate(form.source(), 255),
+                        text.key())
                 == 1;
     }
 
     @Override
     public void doubt(StoredForm form) {
         transactor.transaction("doubt response form", session -> {
-            var rows = new FormRows(session);
+            var rows = new FormRows(session, cipher);
             if (rows.lock(form.responder()).contains(form)) {
                 rows.decide(form, Verdict.DOUBTED);
             }
@@ -98,13 +107,16 @@ public final class MySqlFormStore implements FormStore, FormReports {
         return transactor.transaction("record doubted response", session -> {
             Optional<Locked> doubted = lockShared(session, form).filter(row -> row.verdict() == Verdict.DOUBTED);
             if (doubted.isPresent()) {
+                Ciphertext sample = cipher.encryptUnlessEmpty(
+                        doubt.sample().getBytes(UTF_8), FormRows.sampleAad(doubt.task(), doubt.saga()));
                 session.update(
                         ADD_DOUBT,
                         doubted.get().id(),
                         doubt.task(),
                         doubt.saga(),
                         doubt.leaseEpoch(),
-                        doubt.sample(),
+                        sample.bytes(),
+                        sample.key(),
                         doubt.leaseEpoch());
             }
             return doubted.isPresent();
@@ -114,7 +126,7 @@ public final class MySqlFormStore implements FormStore, FormReports {
     @Override
     public void report(StoredForm form) {
         transactor.transaction("report doubted responses", session -> {
-            var rows = new FormRows(session);
+            var rows = new FormRows(session, cipher);
             if (lockShared(session, form).isPresent() && rows.markReported(form)) {
                 rows.openDiscrepancy(form);
             }
@@ -124,13 +136,13 @@ public final class MySqlFormStore implements FormStore, FormReports {
 
     private static Optional<Locked> lockShared(JdbcSession session, StoredForm form) throws SQLException {
         return session.prepare(
-                        LOCK_SHARED, form.responder().isStep(), form.responder().name(), form.number(), form.form())
+                        LOCK_SHARED, form.responder().isStep(), form.responder().name(), form.number())
                 .first(row -> new Locked(row.getLong("id"), Verdict.values()[row.getInt("verdict")]));
     }
 
     @Override
     public List<StoredForm> forms(Responder responder) {
-        return transactor.read("list response forms", session -> new FormRows(session).forms(responder));
+        return transactor.read("list response forms", session -> new FormRows(session, cipher).forms(responder));
     }
 
     @Override
@@ -147,6 +159,6 @@ public final class MySqlFormStore implements FormStore, FormReports {
         return FormReport.responderOf(finding)
                 .flatMap(responder -> transactor.read(
                         "read doubted responses",
-                        session -> new FormRows(session).report(responder, finding.reference())));
+                        session -> new FormRows(session, cipher).report(responder, finding.reference())));
     }
 }

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -12,6 +13,7 @@ import org.slf4j.LoggerFactory;
 import tallygate.callback.FailedCall;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.privacy.CvvRedactor;
 import tallygate.gateway.privacy.Masking;
 import tallygate.gateway.task.Lease;
@@ -21,14 +23,16 @@ import tallygate.gateway.task.work.TaskTransition;
 /** Stores the responses of failed attempts in {@code task_attempt}, under the same rules as payloads. */
 public final class AttemptResponses {
     private static final Logger log = LoggerFactory.getLogger(AttemptResponses.class);
-    private static final String SELECT =
-            "SELECT task_id, lease_epoch, payload_key, response FROM task_attempt WHERE response IS NOT NULL";
-    private static final String OF_TASK = SELECT + " AND task_id = ? ORDER BY lease_epoch DESC LIMIT 100";
-    private static final String UNDER_OTHER_KEY = SELECT + " AND task_id > ? AND task_id <= ? AND payload_key <> ?";
-    private static final String REPLACE = """
-        UPDATE task_attempt SET response = ?, payload_key = ?
-         WHERE task_id = ? AND lease_epoch = ? AND response IS NOT NULL
+    private static final String OF_TASK = """
+        SELECT task_id, lease_epoch, payload_key, response
+          FROM task_attempt
+         WHERE response IS NOT NULL AND task_id = ?
+         ORDER BY lease_epoch DESC
+         LIMIT 100
         """;
+
+    public static final ContentColumn CONTENT =
+            ContentColumn.of("task_attempt", "response", List.of("task_id", "lease_epoch"), row -> aad(attempt(row)));
 
     /** A card number cut off at the size limit would no longer be recognized by masking. */
     private static final Pattern TRAILING_DIGITS = Pattern.compile("[0-9][0-9 -]{0,36}\\z");
@@ -60,32 +64,12 @@ public final class AttemptResponses {
 
     /** The last 100 responses of a task, newest first and masked. */
     public Map<Lease, FailedCall> read(JdbcSession session, TaskId task) throws SQLException {
-        Map<Lease, FailedCall> calls = decrypt(session.prepare(OF_TASK, task));
-        calls.replaceAll((_, call) -> call.withBody(Masking.text(call.body())));
-        return calls;
-    }
-
-    /** Encrypts the responses in a range of task ids with the current key. */
-    void reencrypt(JdbcSession session, long after, long upTo) throws SQLException {
-        Params query = session.prepare(
-                UNDER_OTHER_KEY, after, upTo, cipher.keys().current().id());
-        for (Map.Entry<Lease, FailedCall> entry : decrypt(query).entrySet()) {
-            Lease attempt = entry.getKey();
-            Params update = session.prepare(REPLACE);
-            bind(update, attempt, entry.getValue());
-            update.addAll(attempt.id().value(), attempt.epoch()).update();
-        }
-    }
-
-    private Map<Lease, FailedCall> decrypt(Params query) throws SQLException {
         Map<Lease, FailedCall> calls = new LinkedHashMap<>();
-        query.forEach(row -> {
-            var attempt = new Lease(new TaskId(row.getLong("task_id")), row.getInt("lease_epoch"));
+        session.prepare(OF_TASK, task).forEach(row -> {
+            Lease attempt = attempt(row);
             try {
-                byte[] plain = cipher.decrypt(
-                        new PayloadCipher.Ciphertext(row.getInt("payload_key"), row.getBytes("response")),
-                        aad(attempt));
-                calls.put(attempt, parse(new String(plain, StandardCharsets.UTF_8)));
+                FailedCall call = parse(new String(CONTENT.read(row, cipher), StandardCharsets.UTF_8));
+                calls.put(attempt, call.withBody(Masking.text(call.body())));
             } catch (UnreadableException | NumberFormatException _) {
                 log.warn(
                         "task={} epoch={} the stored response is damaged or its key is missing",
@@ -94,6 +78,10 @@ public final class AttemptResponses {
             }
         });
         return calls;
+    }
+
+    private static Lease attempt(Row row) throws SQLException {
+        return new Lease(new TaskId(row.getLong("task_id")), row.getInt("lease_epoch"));
     }
 
     private static FailedCall parse(String text) throws UnreadableException {

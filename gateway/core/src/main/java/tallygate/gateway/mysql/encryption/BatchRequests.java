@@ -6,8 +6,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.task.NewTask;
@@ -46,9 +44,6 @@ public final class BatchRequests {
         """;
     private static final String OF_TASK = "SELECT payment_flags, payment_facts FROM async_task WHERE id = ?";
     private static final String DELETE = "DELETE FROM batch_request WHERE batch_id = ?";
-    private static final String UNDER_OTHER_KEY =
-            "SELECT batch_id FROM batch_request WHERE last_task_id > ? AND last_task_id <= ? AND payload_key <> ?";
-    private static final String REPLACE = "UPDATE batch_request SET request = ?, payload_key = ? WHERE batch_id = ?";
 
     /**
      * A copied request has no recorded id range, but the tasks of one delivery are created within its response
@@ -56,7 +51,9 @@ public final class BatchRequests {
      */
     public static final Duration SEARCH_WINDOW = Duration.ofMinutes(1);
 
-    private static final Logger log = LoggerFactory.getLogger(BatchRequests.class);
+    public static final ContentColumn CONTENT = ContentColumn.of(
+                    "batch_request", "request", List.of("batch_id"), row -> aad(row.text("batch_id")))
+            .with(new ContentColumn.Scan("t.*", "batch_request t", "t.last_task_id"));
 
     private final JdbcSession session;
     private final PayloadCipher cipher;
@@ -161,28 +158,6 @@ public final class BatchRequests {
                     .addBytes(batch.id())
                     .addAll(batch.firstTask(), batch.lastTask())
                     .update();
-        }
-    }
-
-    /** Encrypts the requests in a range of task ids with the current key. */
-    void reencrypt(long after, long upTo) throws SQLException {
-        List<String> batchIds = session.prepare(
-                        UNDER_OTHER_KEY, after, upTo, cipher.keys().current().id())
-                .list(row -> new String(row.getBytes("batch_id"), StandardCharsets.US_ASCII));
-        for (String batchId : batchIds) {
-            try {
-                Optional<byte[]> plain = load(batchId);
-                if (plain.isPresent()) {
-                    PayloadCipher.Ciphertext ciphertext = cipher.encrypt(plain.get(), aad(batchId));
-                    session.prepare(REPLACE)
-                            .addBlob(ciphertext.bytes())
-                            .add(ciphertext.key())
-                            .addBytes(batchId)
-                            .update();
-                }
-            } catch (UnreadableException e) {
-                log.warn("batch={} was not re-encrypted: {}", batchId, e.getMessage());
-            }
         }
     }
 

@@ -1,31 +1,41 @@
 package tallygate.gateway.mysql.encryption;
 
 import java.sql.SQLException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import tallygate.gateway.mysql.encryption.ContentColumn.Range;
 import tallygate.gateway.mysql.encryption.CustomerDigests.Digests;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.privacy.PayloadVault;
-import tallygate.signature.RawRequest;
 
-/** Re-encrypts tasks in id order. A row of {@code retention_mark} holds the position while it runs. */
+/**
+ * Encrypts what was stored without a key, one column after the other and tasks last. A row {@code encrypt-TABLE} of
+ * {@code retention_mark} holds each table's position. While the row {@code reencrypt} exists, the pass also replaces
+ * older keys.
+ */
 public final class MySqlPayloadVault implements PayloadVault {
-    private static final String CURSOR = "SELECT last_id FROM retention_mark WHERE name = 'reencrypt'";
-    private static final String LOCK_CURSOR = CURSOR + " FOR UPDATE SKIP LOCKED";
-    private static final String ADVANCE_CURSOR = "UPDATE retention_mark SET last_id = ? WHERE name = 'reencrypt'";
-    private static final String END = "DELETE FROM retention_mark WHERE name = 'reencrypt'";
-    private static final String NEXT = "SELECT id FROM async_task WHERE id > ? ORDER BY id LIMIT ?";
-    private static final String ROW = "SELECT " + PayloadRows.COLUMNS
-            + " FROM async_task WHERE id = ? AND payload IS NOT NULL AND payload_key <> ? FOR UPDATE";
-    private static final String SET_CIPHERTEXT = """
-        UPDATE async_task
-           SET payload = ?, content = NULL, request_target = NULL, request_headers = NULL, payload_key = ?
-         WHERE id = ? AND payload_key = ?
+    private static final String MARK = "encrypt-";
+    private static final long FINISHED = Long.MAX_VALUE;
+    private static final String POSITIONS = "SELECT name, last_id FROM retention_mark WHERE name LIKE 'encrypt-%'";
+    private static final String SET_POSITION =
+            "INSERT INTO retention_mark (name, last_id) VALUES (?, ?) ON DUPLICATE KEY UPDATE last_id ="
+                    + " VALUES(last_id)";
+    private static final String RESET_POSITIONS = "DELETE FROM retention_mark WHERE name LIKE 'encrypt-%'";
+    private static final String LOCK = "INSERT INTO duty (name) VALUES ('encrypt') ON DUPLICATE KEY UPDATE name = name";
+    private static final String REPLACES_KEYS = "SELECT 1 FROM retention_mark WHERE name = 'reencrypt'";
+    private static final String BEGIN_REPLACING =
+            "INSERT INTO retention_mark (name) VALUES ('reencrypt') ON DUPLICATE KEY UPDATE last_id = 0";
+    private static final String END_REPLACING = "DELETE FROM retention_mark WHERE name = 'reencrypt'";
+
+    /** Once a key exists, no node starts without it. One from before still writes plain text, and can read no other. */
+    private static final String NODE_WITHOUT_KEY = """
+        SELECT 1 FROM node_run
+         WHERE seen_at > UTC_TIMESTAMP(3) - INTERVAL 2 MINUTE AND started_at < (SELECT MIN(created_at) FROM payload_key)
         """;
+
     private static final String CUSTOMERS =
             "SELECT id, customer FROM async_task WHERE id > ? AND id <= ? AND LEFT(customer, 4) = X'00000000' FOR"
                     + " UPDATE";
@@ -41,12 +51,24 @@ public final class MySqlPayloadVault implements PayloadVault {
     private final PayloadKeys keys;
     private final PayloadCipher cipher;
     private final DigestCopies digestCopies;
+    private final List<ContentColumn> columns;
 
-    public MySqlPayloadVault(Transactor transactor, PayloadKeys keys, PayloadCipher cipher, DigestCopies digestCopies) {
+    /** @param columns all content but that of tasks */
+    public MySqlPayloadVault(
+            Transactor transactor, PayloadCipher cipher, DigestCopies digestCopies, List<ContentColumn> columns) {
         this.transactor = transactor;
-        this.keys = keys;
+        this.keys = cipher.keys();
         this.cipher = cipher;
         this.digestCopies = digestCopies;
+        this.columns =
+                Stream.concat(columns.stream(), Stream.of(PayloadRows.CONTENT)).toList();
+    }
+
+    /** Has everything encrypted again with the current key, once the caller's transaction commits. */
+    public static void beginReencryption(JdbcSession session) throws SQLException {
+        session.update(LOCK);
+        session.update(BEGIN_REPLACING);
+        session.update(RESET_POSITIONS);
     }
 
     @Override
@@ -61,39 +83,71 @@ public final class MySqlPayloadVault implements PayloadVault {
 
     @Override
     public Standing status() {
-        Optional<Long> run = transactor.first("reencryption", row -> row.getLong("last_id"), CURSOR);
+        Optional<Long> run = transactor.read("encryption status", session -> {
+            Map<String, Long> positions = positions(session);
+            for (ContentColumn column : columns) {
+                if (keys.isEnabled()
+                        && column.next(session, position(positions, column), 1).isPresent()) {
+                    return Optional.of(Math.max(0, position(positions, PayloadRows.CONTENT)));
+                }
+            }
+            return Optional.empty();
+        });
         return new Standing(keys.isEnabled(), keys.counts(), keys.missing(), run);
+    }
+
+    private static Map<String, Long> positions(JdbcSession session) throws SQLException {
+        return session.prepare(POSITIONS).map(row -> row.getString("name"), row -> row.getLong("last_id"));
+    }
+
+    private static long position(Map<String, Long> positions, ContentColumn column) {
+        return positions.getOrDefault(MARK + column.table(), Long.MIN_VALUE);
     }
 
     @Override
     public boolean step(int rows) {
-        return keys.isEnabled() && transactor.transaction("reencrypt", session -> step(session, rows));
+        return keys.isEnabled()
+                && transactor.read("find content to encrypt", this::hasWork)
+                && transactor.transaction("encrypt stored content", session -> step(session, rows));
+    }
+
+    private boolean hasWork(JdbcSession session) throws SQLException {
+        Map<String, Long> positions = positions(session);
+        return columns.stream().anyMatch(column -> position(positions, column) != FINISHED)
+                && !session.prepare(NODE_WITHOUT_KEY).exists();
     }
 
     private boolean step(JdbcSession session, int rows) throws SQLException {
-        Optional<Long> cursor = session.prepare(LOCK_CURSOR).first(row -> row.getLong("last_id"));
-        if (cursor.isEmpty()) {
-            return false;
+        session.update(LOCK);
+        Map<String, Long> positions = positions(session);
+        boolean replacesKeys = session.prepare(REPLACES_KEYS).exists();
+        for (ContentColumn column : columns) {
+            long position = position(positions, column);
+            Optional<Range> range = position == FINISHED ? Optional.empty() : column.next(session, position, rows);
+            if (range.isPresent()) {
+                // Many rows may share a position, so a range can take several steps.
+                if (column.encrypt(session, cipher, range.get(), replacesKeys, rows + 1) > rows) {
+                    return true;
+                }
+                if (column.equals(PayloadRows.CONTENT)) {
+                    encryptCustomers(session, range.get());
+                }
+            }
+            boolean hasMore = range.isPresent()
+                    && column.next(session, range.get().upTo(), 1).isPresent();
+            session.update(
+                    SET_POSITION, MARK + column.table(), hasMore ? range.get().upTo() : FINISHED);
+            if (hasMore) {
+                return true;
+            }
         }
-        long after = cursor.get();
-        List<Long> ids = session.prepare(NEXT, after, rows).list(row -> row.getLong("id"));
-        for (long id : ids) {
-            reencrypt(session, id);
-        }
-        new BatchRequests(session, cipher).reencrypt(after, ids.isEmpty() ? Long.MAX_VALUE : ids.getLast());
-        if (ids.isEmpty()) {
-            session.update(END);
-            return false;
-        }
-        new AttemptResponses(cipher).reencrypt(session, after, ids.getLast());
-        encryptCustomers(session, after, ids.getLast());
-        session.update(ADVANCE_CURSOR, ids.getLast());
-        return true;
+        session.update(END_REPLACING);
+        return false;
     }
 
     /** Digests from before encryption was switched on would let a copy of the database confirm a guessed address. */
-    private void encryptCustomers(JdbcSession session, long after, long last) throws SQLException {
-        Map<Long, Digests> tasks = session.prepare(CUSTOMERS, after, last)
+    private void encryptCustomers(JdbcSession session, Range range) throws SQLException {
+        Map<Long, Digests> tasks = session.prepare(CUSTOMERS, range.after(), range.upTo())
                 .map(row -> row.getLong("id"), row -> Digests.of(row.getBytes("customer")));
         for (Map.Entry<Long, Digests> task : tasks.entrySet()) {
             Digests encrypted = keys.customers().encrypted(task.getValue());
@@ -103,29 +157,5 @@ public final class MySqlPayloadVault implements PayloadVault {
                     .update();
             digestCopies.replace(session, task.getKey(), task.getValue(), encrypted);
         }
-    }
-
-    /** Leaves an undecryptable row unchanged, since its key may be restored. */
-    private void reencrypt(JdbcSession session, long id) throws SQLException {
-        PayloadRows.Payload stored;
-        try (Row row = session.prepare(ROW, id, keys.current().id()).rows()) {
-            if (!row.next()) {
-                return;
-            }
-            stored = PayloadRows.read(row, id, cipher);
-        } catch (UnreadableException e) {
-            return;
-        }
-        RawRequest request = stored.content().request();
-        Optional<byte[]> content =
-                Optional.of(stored.content().content()).filter(bytes -> !Arrays.equals(bytes, request.body()));
-        PayloadCipher.Ciphertext ciphertext = cipher.encrypt(
-                PayloadCipher.pack(request, content), stored.binding().aad());
-        session.update(
-                SET_CIPHERTEXT,
-                ciphertext.bytes(),
-                ciphertext.key(),
-                id,
-                stored.binding().key());
     }
 }

@@ -40,6 +40,11 @@ public final class PayloadCipher {
         return new Ciphertext(key.id(), Gcm.encrypt(key.secret(), plain, aad));
     }
 
+    /** For a column in which an empty value means that there is none. */
+    public Ciphertext encryptUnlessEmpty(byte[] plain, byte[] aad) {
+        return plain.length == 0 ? new Ciphertext(0, plain) : encrypt(plain, aad);
+    }
+
     public byte[] decrypt(Ciphertext ciphertext, byte[] aad) throws UnreadableException {
         if (ciphertext.key() == 0) {
             return ciphertext.bytes();
@@ -57,8 +62,12 @@ public final class PayloadCipher {
         try {
             return decrypt(ciphertext, aad);
         } catch (UnreadableException e) {
-            throw new StoreException(StoreException.Kind.REFUSED, Sentence.of("outcome.put-key-back", e));
+            throw refusal(e);
         }
+    }
+
+    static StoreException refusal(UnreadableException cause) {
+        return new StoreException(StoreException.Kind.REFUSED, Sentence.of("outcome.put-key-back", cause));
     }
 
     /** Decryption failures since startup. */
@@ -103,6 +112,11 @@ public final class PayloadCipher {
                 .put(whole)
                 .put(more)
                 .array();
+    }
+
+    public static byte[] pack(TaskContent content) {
+        RawRequest request = content.request();
+        return pack(request, Optional.of(content.content()).filter(bytes -> !Arrays.equals(bytes, request.body())));
     }
 
     public static TaskContent unpack(byte[] packed) {

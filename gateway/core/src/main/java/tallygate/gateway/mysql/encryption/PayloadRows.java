@@ -19,6 +19,18 @@ public final class PayloadRows {
         source, event_id, biz_id, amount_minor, currency, payload_key\
         """;
 
+    public static final ContentColumn CONTENT = new ContentColumn(
+            "async_task",
+            "payload",
+            List.of("id"),
+            row -> RowBinding.read(row.results(), row.getLong("id"), row.position("source"))
+                    .aad(),
+            new ContentColumn.Scan("id, " + COLUMNS, "async_task t FORCE INDEX (PRIMARY)", "t.id"),
+            new ContentColumn.Plain(
+                    (row, cipher) -> PayloadCipher.pack(
+                            read(row, row.getLong("id"), cipher).content()),
+                    List.of("content", "request_target", "request_headers")));
+
     private PayloadRows() {}
 
     /** A task's decrypted payload, and what is needed to encrypt it again. */

@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.ingest;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.gateway.mysql.encryption.ConflictRequests;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.RequestBytes;
 import tallygate.gateway.mysql.jdbc.Batches;
@@ -97,7 +97,7 @@ public final class InsertConflictResolver {
         PayloadCipher.Ciphertext request = cipher.isEnabled()
                 ? cipher.encrypt(
                         PayloadCipher.pack(task.request(), more),
-                        conflictAad(stored.id(), task.event().digest()))
+                        ConflictRequests.aad(stored.id(), task.event().digest()))
                 : new PayloadCipher.Ciphertext(0, RequestBytes.whole(task.request()));
         session.prepare(IntakeSql.CONFLICT)
                 .add(stored.id().value())
@@ -112,12 +112,6 @@ public final class InsertConflictResolver {
                 .add(request.key())
                 .update();
         return new Insertion.Conflict(stored.id());
-    }
-
-    /** The associated data that binds a conflict's ciphertext to its row. */
-    public static byte[] conflictAad(TaskId task, byte[] digest) {
-        byte[] id = ByteBuffer.allocate(8).putLong(task.value()).array();
-        return PayloadCipher.aad("callback_conflict", id, digest);
     }
 
     /** Inserts a row whose id collided. */

@@ -14,6 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.encryption.ContentColumn;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.RequestBytes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
@@ -41,6 +42,12 @@ public final class MySqlRejectedStore implements RejectedStore {
     private static final int PER_PROVIDER_ADDRESS = 20_000;
 
     private static final int USUAL_BYTES_MAX = 64 * 1024;
+
+    public static final ContentColumn CONTENT = ContentColumn.of(
+            "rejected_callback",
+            "request",
+            List.of("id"),
+            row -> aad(row.getString("endpoint"), row.getBytes("request_digest")));
 
     private final Transactor transactor;
     private final PayloadCipher cipher;

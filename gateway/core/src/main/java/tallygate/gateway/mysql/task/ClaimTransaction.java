@@ -14,7 +14,9 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.Sentence;
+import tallygate.gateway.mysql.encryption.ContentColumn;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
+import tallygate.gateway.mysql.encryption.PayloadRows;
 import tallygate.gateway.mysql.encryption.UnreadableException;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.DedicatedConnection;
@@ -361,13 +363,14 @@ public final class ClaimTransaction {
         return row.task().withEffectKey(payment.publicKey(key));
     }
 
-    /** Assigns lanes to directly inserted tasks, whether or not this node knows their route. */
+    /** Assigns lanes to directly inserted tasks, whether or not this node knows their route, and encrypts them. */
     private void assignLanes() {
         connection.transaction("assign lanes", session -> {
             Map<Long, String> routes =
                     session.prepare(WorkSql.UNASSIGNED).map(row -> row.getLong("id"), row -> row.getString("route"));
             for (Map.Entry<Long, String> row : routes.entrySet()) {
                 session.update(WorkSql.ASSIGN_LANE, lanes.ofUnconfigured(row.getValue()), row.getKey());
+                PayloadRows.CONTENT.encrypt(session, cipher, new ContentColumn.Range(row.getKey() - 1, row.getKey()));
             }
             return routes.size();
         });

@@ -86,9 +86,9 @@ final class ResultHistory {
 
     private static boolean hasError(Outcome result, Sentence stored) {
         return switch (result) {
-            case Outcome.Retry retry -> ErrorText.of(retry.error().english()).equals(stored.english());
+            case Outcome.Retry retry -> ErrorText.of(retry.error()).english().equals(stored.english());
             case Outcome.Unknown unknown ->
-                ErrorText.of(unknown.error().english()).equals(stored.english());
+                ErrorText.of(unknown.error()).english().equals(stored.english());
             case Outcome.Done _, Outcome.Park _, Outcome.Permanent _, Outcome.Misconfigured _ -> false;
         };
     }

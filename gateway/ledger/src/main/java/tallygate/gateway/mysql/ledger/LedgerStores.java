@@ -13,7 +13,6 @@ import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.forwarding.LateState;
 import tallygate.gateway.mysql.core.CoreStores;
 import tallygate.gateway.mysql.discrepancy.MySqlDiscrepancyStore;
-import tallygate.gateway.mysql.encryption.MySqlPayloadVault;
 import tallygate.gateway.mysql.encryption.WrappingKeys;
 import tallygate.gateway.mysql.forwarding.PaymentOrder;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
@@ -21,7 +20,6 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.order.MySqlPaymentList;
 import tallygate.gateway.mysql.payment.BegunRefunds;
 import tallygate.gateway.mysql.payment.BookingIntakeStore;
-import tallygate.gateway.mysql.payment.CustomerIndex;
 import tallygate.gateway.mysql.payment.DiscrepancyWriter;
 import tallygate.gateway.mysql.payment.HandBookings;
 import tallygate.gateway.mysql.payment.LateStates;
@@ -41,7 +39,6 @@ import tallygate.gateway.payment.GapReports;
 import tallygate.gateway.payment.PaymentStore;
 import tallygate.gateway.payment.query.LedgerCheckStore;
 import tallygate.gateway.payment.query.LedgerStore;
-import tallygate.gateway.privacy.PayloadVault;
 import tallygate.gateway.probe.BalanceStore;
 import tallygate.gateway.probe.OrderProbeStore;
 import tallygate.gateway.selection.SelectionStore;
@@ -91,10 +88,6 @@ public class LedgerStores extends CoreStores {
                                         text)
                                 .about(task.id().value(), task.bizId())
                                 .withOurs(task.amountMinor(), task.currency()));
-    }
-
-    public PayloadVault vault() {
-        return new MySqlPayloadVault(pool, keys, cipher, CustomerIndex::replace);
     }
 
     public Sandboxes sandboxes() {

@@ -224,6 +224,9 @@ public final class StatementFetcher {
             Sentence why = Sentence.messageOf(e);
             log.error("account={} day={} statement refused: {}", item.source(), item.day(), why);
             reschedule(feed, leased, pause(leased), "", Failure.REFUSED.detail(why));
+        } finally {
+            // A statement may name customers, and its rows are stored without them.
+            Files.deleteIfExists(file);
         }
     }
 

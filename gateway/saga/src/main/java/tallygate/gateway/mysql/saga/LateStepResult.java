@@ -9,6 +9,7 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.payment.DiscrepancyWriter;
 import tallygate.gateway.saga.Direction;
@@ -36,15 +37,18 @@ final class LateStepResult {
         """;
 
     private final JdbcSession session;
+    private final PayloadCipher cipher;
     private final DiscrepancyWriter discrepancies;
     private final SagaSnapshot saga;
     private final SagaLogEntry request;
 
-    LateStepResult(JdbcSession session, long row, String requestId, DiscrepancyWriter discrepancies)
+    LateStepResult(
+            JdbcSession session, PayloadCipher cipher, long row, String requestId, DiscrepancyWriter discrepancies)
             throws SQLException {
+        this.cipher = cipher;
         this.session = session;
         this.discrepancies = discrepancies;
-        this.saga = SagaRows.snapshot(session, row);
+        this.saga = SagaRows.snapshot(session, cipher, row);
         this.request = Objects.requireNonNull(saga.entries().get(requestId));
     }
 
@@ -95,6 +99,7 @@ final class LateStepResult {
         StepStatus status = request.direction() == Direction.FORWARD ? StepStatus.DONE : StepStatus.COMPENSATED;
         SagaRequests.updateExisting(
                 session,
+                cipher,
                 List.of(new Transition.Write(
                         Optional.of(request), request.settled(status, response, error), stepName())));
     }

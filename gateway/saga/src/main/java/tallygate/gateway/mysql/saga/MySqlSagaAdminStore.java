@@ -11,6 +11,7 @@ import tallygate.callback.provider.read.JsonValue;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -33,20 +34,23 @@ import tallygate.gateway.saga.store.SagaAdminStore;
 /** Saga queries and operator actions. Each action locks the saga's row first and writes an audit entry. */
 public final class MySqlSagaAdminStore implements SagaAdminStore {
     private final Transactor transactor;
+    private final PayloadCipher cipher;
     private final Function<String, Optional<Integer>> configuredVersions;
 
-    public MySqlSagaAdminStore(Transactor transactor) {
-        this(transactor, _ -> Optional.empty());
+    public MySqlSagaAdminStore(Transactor transactor, PayloadCipher cipher) {
+        this(transactor, cipher, _ -> Optional.empty());
     }
 
-    private MySqlSagaAdminStore(Transactor transactor, Function<String, Optional<Integer>> configuredVersions) {
+    private MySqlSagaAdminStore(
+            Transactor transactor, PayloadCipher cipher, Function<String, Optional<Integer>> configuredVersions) {
+        this.cipher = cipher;
         this.transactor = transactor;
         this.configuredVersions = configuredVersions;
     }
 
     @Override
     public SagaAdminStore withConfiguredVersions(Function<String, Optional<Integer>> versions) {
-        return new MySqlSagaAdminStore(transactor, versions);
+        return new MySqlSagaAdminStore(transactor, cipher, versions);
     }
 
     @Override
@@ -98,10 +102,11 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
         return transactor.read("saga outlook", session -> {
             Optional<SagaDefinition> definition =
                     MySqlSagaDefinitionStore.of(session, new NewSaga.Kind(row.type(), row.version()));
-            if (definition.isEmpty()) {
+            List<SagaSnapshot> readable = SagaRows.snapshots(session, cipher, List.of(row.row()));
+            if (definition.isEmpty() || readable.isEmpty()) {
                 return Outlook.NOTHING;
             }
-            SagaSnapshot saga = SagaRows.snapshot(session, row.row());
+            SagaSnapshot saga = readable.getFirst();
             Optional<Money> price = PaymentStep.awaited(definition.get(), saga);
             return new Outlook(
                     definition.get().stepsAhead(saga),
@@ -136,7 +141,8 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
                                 row.getString("outcome"),
                                 ErrorColumns.read(row, "detail"),
                                 row.getString("actor"),
-                                Masking.text(row.getString("response")))));
+                                Masking.text(new String(
+                                        SagaContent.RESPONSE.readOrEmpty(row, cipher), StandardCharsets.UTF_8)))));
     }
 
     @Override
@@ -312,7 +318,7 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
 
     private ActionResult rollBack(SagaId id, boolean isChecked, Actor actor, String reason) {
         return onLocked(id, "saga-compensate", (session, locked) -> {
-            SagaSnapshot saga = SagaRows.snapshot(session, locked.row());
+            SagaSnapshot saga = SagaRows.snapshot(session, cipher, locked.row());
             Optional<SagaDefinition> began =
                     MySqlSagaDefinitionStore.of(session, new NewSaga.Kind(saga.type(), saga.version()));
             boolean isAllowed = began.filter(definition ->
@@ -339,7 +345,7 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
         return onLocked(id, "saga-rerun", (session, locked) -> {
             String rerun = id.rerun().value();
             long row = locked.row();
-            SagaSnapshot saga = SagaRows.snapshot(session, row);
+            SagaSnapshot saga = SagaRows.snapshot(session, cipher, row);
             Optional<SagaDefinition> current = currentDefinition(session, saga.type());
             if (saga.status() != SagaStatus.COMPENSATED
                     || saga.payload().length == 0 // expired
@@ -350,7 +356,11 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
             boolean takesLock = current.get().lock() != SagaDefinition.Lock.NONE
                     && !saga.bizId().isEmpty();
             byte[] lockKey = takesLock ? SagaStarts.lockKey(saga.bizId()) : null;
-            session.update(SagaAdminSql.RERUN, rerun, current.get().version(), lockKey, row);
+            PayloadCipher.Ciphertext input = SagaContent.input(cipher, rerun, saga.payload());
+            session.prepare(SagaAdminSql.RERUN, rerun, current.get().version(), lockKey)
+                    .addBlob(input.bytes())
+                    .addAll(input.key(), row)
+                    .update();
             session.update(SagaAdminSql.CLOSE_REVIEW, row);
             audit(session, actor, "saga-rerun", id.value(), "COMPENSATED", rerun, reason);
             return ActionResult.MADE;
@@ -396,7 +406,7 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
                 if (!rows.next()) {
                     return false;
                 }
-                byte[] stored = rows.getBytes("payload");
+                byte[] stored = SagaContent.INPUT.readOrFail(rows, cipher);
                 // An expired payload cannot be compared.
                 return stored.length == 0
                         || payload.equals(JsonReader.read(stored).members().get("payload"));

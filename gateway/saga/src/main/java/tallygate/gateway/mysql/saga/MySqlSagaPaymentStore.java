@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import tallygate.callback.LedgerEffect;
 import tallygate.gateway.ledger.Money;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
@@ -77,11 +78,12 @@ public final class MySqlSagaPaymentStore implements SagaPaymentStore {
     /** @param askable by the name of a definition, those of the accounts that feed it */
     public MySqlSagaPaymentStore(
             Transactor transactor,
+            PayloadCipher cipher,
             DiscrepancyWriter discrepancies,
             PendingRefunds pendingRefunds,
             Function<String, AskableAccounts> askable) {
         this.transactor = transactor;
-        this.undone = new UndoneSagas(transactor, discrepancies);
+        this.undone = new UndoneSagas(transactor, cipher, discrepancies);
         this.completed = new CompletedCheckouts(transactor, discrepancies);
         this.standings = new MoneyStandings(transactor, new Outflows(transactor), pendingRefunds);
         this.pendingRefunds = pendingRefunds;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.saga.Reply;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
@@ -27,13 +28,15 @@ public final class MySqlSagaStore implements SagaStore {
             List.of(SagaStatus.COMPENSATING, SagaStatus.RUNNING, SagaStatus.CREATED);
 
     private final Transactor transactor;
+    private final PayloadCipher cipher;
     private final SagaCommitter committer;
     private final DiscrepancyWriter discrepancies;
 
-    public MySqlSagaStore(Transactor transactor, DiscrepancyWriter discrepancies) {
+    public MySqlSagaStore(Transactor transactor, PayloadCipher cipher, DiscrepancyWriter discrepancies) {
+        this.cipher = cipher;
         this.discrepancies = discrepancies;
         this.transactor = transactor;
-        this.committer = new SagaCommitter(transactor, Batcher.PLATFORM_THREADS);
+        this.committer = new SagaCommitter(transactor, cipher, Batcher.PLATFORM_THREADS);
     }
 
     @Override
@@ -59,7 +62,10 @@ public final class MySqlSagaStore implements SagaStore {
                 }
             }
             Batches.updateAll(session, SagaSql.LEASE, rows, owner, lease);
-            return SagaRows.snapshots(session, rows);
+            List<SagaSnapshot> sagas = SagaRows.snapshots(session, cipher, rows);
+            sagas.forEach(saga -> rows.remove(Long.valueOf(saga.lease().row())));
+            Batches.updateAll(session, SagaSql.PARK, rows);
+            return sagas;
         });
     }
 
@@ -102,7 +108,7 @@ public final class MySqlSagaStore implements SagaStore {
             boolean isHeld =
                     session.prepare(SagaSql.IS_HELD, lease.row(), lease.epoch()).exists();
             return isHeld
-                    ? Optional.of(SagaRows.snapshot(session, lease.row()))
+                    ? Optional.of(SagaRows.snapshot(session, cipher, lease.row()))
                             .filter(saga -> saga.lease().equals(lease))
                     : Optional.empty();
         });
@@ -116,6 +122,7 @@ public final class MySqlSagaStore implements SagaStore {
     @Override
     public DeliveryResult deliver(String requestId, int sequence, Reply result) {
         return transactor.transaction(
-                "store step result", session -> SagaResult.store(session, requestId, sequence, result, discrepancies));
+                "store step result",
+                session -> SagaResult.store(session, cipher, requestId, sequence, result, discrepancies));
     }
 }

@@ -62,7 +62,7 @@ final class SagaAdminSql {
      */
     static final String TIMELINE = """
         SELECT created_at, 'sent' AS kind, request_id, step_name, 1 AS number, '' AS outcome, '' AS detail, NULL AS detail_sentence,
-                   '' AS actor, '' AS response,
+                   '' AS actor, NULL AS response, 0 AS payload_key,
                created_at AS sort_time, 3 * mark AS place
           FROM saga_log
          WHERE saga_id = ?
@@ -70,18 +70,18 @@ final class SagaAdminSql {
         SELECT updated_at,
                CASE action_status WHEN {step.sent} THEN 'waits' WHEN {step.done} THEN 'done' WHEN {step.failed} THEN 'failed' WHEN {step.compensated} THEN 'compensated'
                                   WHEN {step.compensation_failed} THEN 'compensation-failed' ELSE 'unknown' END,
-               request_id, step_name, tries, '', COALESCE(last_error, ''), last_error_sentence, '', CONVERT(COALESCE(response, '') USING utf8mb4),
+               request_id, step_name, tries, '', COALESCE(last_error, ''), last_error_sentence, '', response, payload_key,
                GREATEST(created_at, updated_at - INTERVAL 1000 MICROSECOND), 3 * mark + 1
           FROM saga_log
          WHERE saga_id = ?
          UNION ALL
-        SELECT at, kind, request_id, '', number, outcome, detail, detail_sentence, '', '', at,
+        SELECT at, kind, request_id, '', number, outcome, detail, detail_sentence, '', NULL, 0, at,
                COALESCE((SELECT MIN(IF(n.kind = 'turn', 3 * l.mark - 1, 3 * l.mark + 1)) FROM saga_log l
                           WHERE l.saga_id = n.saga_id AND (l.request_id = n.request_id OR n.kind = 'turn' AND l.request_id LIKE '%:c:%')), 1000000)
           FROM saga_note n
          WHERE saga_id = ?
          UNION ALL
-        SELECT at, action, '', '', 0, after_state, reason, NULL, actor, '', at, 1000000
+        SELECT at, action, '', '', 0, after_state, reason, NULL, actor, NULL, 0, at, 1000000
           FROM audit_log
          WHERE object_type = 'saga' AND object_id = ?
          ORDER BY sort_time, place
@@ -98,7 +98,8 @@ final class SagaAdminSql {
 
     static final String SKIP = """
         UPDATE saga_log
-           SET action_status = ?, response = '{"skipped":true}', last_error = ?, last_error_sentence = ?, updated_at = UTC_TIMESTAMP(3)
+           SET action_status = ?, response = '{"skipped":true}', payload_key = 0, last_error = ?, last_error_sentence = ?,
+               updated_at = UTC_TIMESTAMP(3)
          WHERE request_id = ? AND action_status IN ({step.sent}, {step.failed}, {step.compensation_failed}, {step.unknown})
         """;
 
@@ -133,11 +134,12 @@ final class SagaAdminSql {
 
     static final String NEWEST_VERSION = "SELECT MAX(version) FROM saga_definition WHERE saga_type = ?";
 
-    static final String PAYLOAD = "SELECT payload FROM saga_instance WHERE saga_id = ? AND biz_id = ?";
+    static final String PAYLOAD =
+            "SELECT saga_id, payload, payload_key FROM saga_instance WHERE saga_id = ? AND biz_id = ?";
 
     static final String RERUN = """
-        INSERT INTO saga_instance (saga_id, version, lock_key, saga_type, task_id, biz_id, payload)
-        SELECT ?, ?, COALESCE(lock_key, ?), saga_type, task_id, biz_id, payload
+        INSERT INTO saga_instance (saga_id, version, lock_key, saga_type, task_id, biz_id, payload, payload_key)
+        SELECT ?, ?, COALESCE(lock_key, ?), saga_type, task_id, biz_id, ?, ?
         FROM saga_instance
         WHERE id = ?
         """;

@@ -12,6 +12,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import tallygate.callback.Cause;
 import tallygate.callback.Sentence;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.runtime.StoreException;
@@ -43,6 +44,7 @@ final class SagaCommitter {
 
     private final Semaphore contendedConnections = new Semaphore(CONTENDED_CONNECTIONS, true);
     private final Transactor transactor;
+    private final PayloadCipher cipher;
     private final Executor threads;
     private final Batcher<Write> batches;
 
@@ -90,7 +92,8 @@ final class SagaCommitter {
     private record Written(List<StartResult> starts, SagaTransitions.Result transitions) {}
 
     /** @param threads runs the writer, and the writes that go alone */
-    SagaCommitter(Transactor transactor, Executor threads) {
+    SagaCommitter(Transactor transactor, PayloadCipher cipher, Executor threads) {
+        this.cipher = cipher;
         this.transactor = transactor;
         this.threads = threads;
         this.batches = new Batcher<>(threads, Write::bytes, this::commit);
@@ -172,12 +175,16 @@ final class SagaCommitter {
     }
 
     /** Transitions go first, since a saga that ends may free the order of one that starts. */
-    private static Written write(JdbcSession session, List<StartWrite> starts, List<TransitionWrite> transitions)
+    private Written write(JdbcSession session, List<StartWrite> starts, List<TransitionWrite> transitions)
             throws SQLException {
         SagaTransitions.Result moved = SagaTransitions.write(
-                session, transitions.stream().map(TransitionWrite::transition).toList());
+                session,
+                cipher,
+                transitions.stream().map(TransitionWrite::transition).toList());
         return new Written(
-                SagaStarts.write(session, starts.stream().map(StartWrite::start).toList()), moved);
+                SagaStarts.write(
+                        session, cipher, starts.stream().map(StartWrite::start).toList()),
+                moved);
     }
 
     private void failed(List<Write> batch, Throwable error) {

@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.saga;
 
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import tallygate.callback.Sentence;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
+import tallygate.gateway.mysql.encryption.PayloadCipher.Ciphertext;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -34,7 +35,10 @@ final class SagaRequests {
     }
 
     /** The values that the requests of one statement have in common. */
-    private record Change(State before, State after, int uncounted, int mark, String statusUrl, Sentence error) {}
+    private record Change(
+            State before, State after, int uncounted, int mark, String statusUrl, Sentence error, int key) {}
+
+    private record Changed(SagaLogEntry entry, byte[] response) {}
 
     private SagaRequests() {}
 
@@ -43,23 +47,26 @@ final class SagaRequests {
      *
      * @throws GuardFailed if one is not in its expected state
      */
-    static void updateExisting(JdbcSession session, List<Transition.Write> writes) throws SQLException {
-        Map<Change, List<SagaLogEntry>> changes = new LinkedHashMap<>();
+    static void updateExisting(JdbcSession session, PayloadCipher cipher, List<Transition.Write> writes)
+            throws SQLException {
+        Map<Change, List<Changed>> changes = new LinkedHashMap<>();
         for (Transition.Write write : writes) {
-            SagaLogEntry after = write.after();
-            write.before()
-                    .map(before -> new Change(
-                            State.of(before),
-                            State.of(after),
-                            after.uncountedSends(),
-                            after.sequence(),
-                            after.statusUrl(),
-                            after.error()))
-                    .ifPresent(change -> changes.computeIfAbsent(change, _ -> new ArrayList<>())
-                            .add(after));
+            if (write.before().isPresent()) {
+                SagaLogEntry after = write.after();
+                Ciphertext response = SagaContent.response(cipher, after.requestId(), after.response());
+                var change = new Change(
+                        State.of(write.before().get()),
+                        State.of(after),
+                        after.uncountedSends(),
+                        after.sequence(),
+                        after.statusUrl(),
+                        after.error(),
+                        response.key());
+                changes.computeIfAbsent(change, _ -> new ArrayList<>()).add(new Changed(after, response.bytes()));
+            }
         }
         for (var change : changes.entrySet()) {
-            List<SagaLogEntry> entries = change.getValue();
+            List<Changed> entries = change.getValue();
             for (int from = 0; from < entries.size(); from += MultiRowSql.MAX) {
                 update(
                         session,
@@ -69,19 +76,21 @@ final class SagaRequests {
         }
     }
 
-    private static void update(JdbcSession session, Change change, List<SagaLogEntry> entries) throws SQLException {
-        List<SagaLogEntry> padded = Batches.parts(entries).getFirst();
+    private static void update(JdbcSession session, Change change, List<Changed> entries) throws SQLException {
+        List<SagaLogEntry> padded =
+                Batches.parts(entries).getFirst().stream().map(Changed::entry).toList();
         Params params = session.prepare(SagaSql.UPDATE_ENTRIES.exactly(padded.size()));
         change.after().bind(params);
         var error = ErrorColumns.of(change.error());
-        params.addAll(change.uncounted(), change.mark(), change.statusUrl(), error.text(), error.sentence());
+        params.addAll(
+                change.uncounted(), change.mark(), change.statusUrl(), error.text(), error.sentence(), change.key());
         for (SagaLogEntry entry : padded) {
             params.addAll(entry.requestId(), due(entry));
         }
         for (int i = 0; i < padded.size(); i++) {
             // The first match counts, so the padding need not repeat a response.
             params.add(padded.get(i).requestId())
-                    .addBytes(i < entries.size() ? padded.get(i).response() : "");
+                    .addBlob(i < entries.size() ? entries.get(i).response() : new byte[0]);
         }
         change.before().bind(params);
         for (SagaLogEntry entry : padded) {
@@ -97,7 +106,8 @@ final class SagaRequests {
      *
      * @throws GuardFailed if one exists already
      */
-    static void insertNew(JdbcSession session, List<Transition.Write> writes) throws SQLException {
+    static void insertNew(JdbcSession session, PayloadCipher cipher, List<Transition.Write> writes)
+            throws SQLException {
         List<Transition.Write> added =
                 writes.stream().filter(write -> write.before().isEmpty()).toList();
         try {
@@ -105,11 +115,13 @@ final class SagaRequests {
                 SagaLogEntry entry = write.after();
                 State.of(entry).bind(params);
                 var error = ErrorColumns.of(entry.error());
+                Ciphertext response = SagaContent.response(cipher, entry.requestId(), entry.response());
                 params.addAll(
                         entry.sequence(),
                         due(entry),
                         entry.statusUrl(),
-                        entry.response().getBytes(StandardCharsets.UTF_8),
+                        response.bytes(),
+                        response.key(),
                         error.text(),
                         error.sentence(),
                         entry.requestId(),

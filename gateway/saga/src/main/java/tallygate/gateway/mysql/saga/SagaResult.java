@@ -1,12 +1,12 @@
 package tallygate.gateway.mysql.saga;
 
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import tallygate.callback.Sentence;
 import tallygate.callback.saga.Reply;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.payment.DiscrepancyWriter;
@@ -39,7 +39,12 @@ final class SagaResult {
             boolean isHeld) {}
 
     static DeliveryResult store(
-            JdbcSession session, String requestId, int sequence, Reply result, DiscrepancyWriter discrepancies)
+            JdbcSession session,
+            PayloadCipher cipher,
+            String requestId,
+            int sequence,
+            Reply result,
+            DiscrepancyWriter discrepancies)
             throws SQLException {
         Optional<Found> found = find(session, requestId);
         if (found.isEmpty()) {
@@ -49,9 +54,9 @@ final class SagaResult {
         boolean isAwaited = !request.isHeld()
                 && request.sagaStatus() == (requestId.contains(":c:") ? SagaStatus.COMPENSATING : SagaStatus.RUNNING);
         boolean isStored = (isAwaited || result instanceof Reply.Failed)
-                && settle(session, requestId, request, sequence, result) == 1;
+                && settle(session, cipher, requestId, request, sequence, result) == 1;
         if (!isStored && result instanceof Reply.Done(String response)) {
-            isStored = new LateStepResult(session, request.row(), requestId, discrepancies).store(response);
+            isStored = new LateStepResult(session, cipher, request.row(), requestId, discrepancies).store(response);
         }
         if (!isStored) {
             return new DeliveryResult.AlreadySettled();
@@ -79,38 +84,42 @@ final class SagaResult {
                                 saga.getBoolean("held"))));
     }
 
-    private static int settle(JdbcSession session, String requestId, Found request, int sequence, Reply result)
+    private static int settle(
+            JdbcSession session, PayloadCipher cipher, String requestId, Found request, int sequence, Reply result)
             throws SQLException {
         boolean isCompensation = requestId.contains(":c:");
         return switch (result) {
             case Reply.Done(String response) -> {
                 StepStatus status = isCompensation ? StepStatus.COMPENSATED : StepStatus.DONE;
-                yield settle(session, requestId, status, response, Sentence.EMPTY, Duration.ZERO);
+                yield settle(session, cipher, requestId, status, response, Sentence.EMPTY, Duration.ZERO);
             }
             case Reply.Failed(Sentence reason, String response)
-            when !isCompensation -> settle(session, requestId, StepStatus.FAILED, response, reason, Duration.ZERO);
+            when !isCompensation ->
+                settle(session, cipher, requestId, StepStatus.FAILED, response, reason, Duration.ZERO);
             // A compensation is retried, and fails only when no attempt is left.
             case Reply.Failed(Sentence reason, String response) ->
                 sequence != 0 && sequence != request.sequence()
                         ? 0
                         : settle(
                                 session,
+                                cipher,
                                 requestId,
                                 StepStatus.UNKNOWN,
                                 response,
                                 Sentence.of("saga-error.refused", reason),
                                 retryDelay(session, request));
             case Reply.Unknown unknown ->
-                sequence == request.sequence() ? retry(session, requestId, request, unknown) : 0;
+                sequence == request.sequence() ? retry(session, cipher, requestId, request, unknown) : 0;
             case Reply.Later _, Reply.Accepted _, Reply.NotSeen _ ->
                 throw new IllegalArgumentException("a result is done, failed or unknown, not " + result);
         };
     }
 
     /** Treats the result like the same response to an HTTP call. */
-    private static int retry(JdbcSession session, String requestId, Found request, Reply.Unknown result)
+    private static int retry(
+            JdbcSession session, PayloadCipher cipher, String requestId, Found request, Reply.Unknown result)
             throws SQLException {
-        SagaSnapshot saga = SagaRows.snapshot(session, request.row());
+        SagaSnapshot saga = SagaRows.snapshot(session, cipher, request.row());
         SagaLogEntry entry = saga.entries().get(requestId);
         SagaDefinition definition =
                 MySqlSagaDefinitionStore.of(session, request.kind()).orElse(null);
@@ -126,7 +135,8 @@ final class SagaResult {
                         result,
                         definition.workingTime(saga),
                         definition.timeLimit());
-        SagaRequests.updateExisting(session, List.of(new Transition.Write(Optional.of(entry), after, step.name())));
+        SagaRequests.updateExisting(
+                session, cipher, List.of(new Transition.Write(Optional.of(entry), after, step.name())));
         return 1;
     }
 
@@ -139,6 +149,7 @@ final class SagaResult {
 
     private static int settle(
             JdbcSession session,
+            PayloadCipher cipher,
             String requestId,
             StepStatus status,
             String response,
@@ -146,10 +157,12 @@ final class SagaResult {
             Duration retryDelay)
             throws SQLException {
         var stored = ErrorColumns.of(error);
+        PayloadCipher.Ciphertext encrypted = SagaContent.response(cipher, requestId, response);
         return session.update(
                 SagaSql.DELIVER,
                 status.code(),
-                response.getBytes(StandardCharsets.UTF_8),
+                encrypted.bytes(),
+                encrypted.key(),
                 stored.text(),
                 stored.sentence(),
                 retryDelay,

@@ -8,11 +8,17 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
+import tallygate.gateway.mysql.encryption.UnreadableException;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.saga.Direction;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaLease;
@@ -24,34 +30,57 @@ import tallygate.gateway.saga.store.NewSaga;
 
 /** Maps rows of the saga tables to records. */
 final class SagaRows {
+    private static final Logger log = LoggerFactory.getLogger(SagaRows.class);
+
     private SagaRows() {}
 
     static NewSaga.Kind kind(Row row) throws SQLException {
         return new NewSaga.Kind(row.getString("saga_type"), row.getInt("version"));
     }
 
-    /** The saga with all of its requests, seen under its lease. */
-    static SagaSnapshot snapshot(JdbcSession session, long row) throws SQLException {
-        return snapshots(session, List.of(row)).getFirst();
+    /**
+     * The saga with all of its requests, seen under its lease.
+     *
+     * @throws StoreException REFUSED if it cannot be decrypted
+     */
+    static SagaSnapshot snapshot(JdbcSession session, PayloadCipher cipher, long row) throws SQLException {
+        return snapshots(session, cipher, List.of(row)).stream()
+                .findFirst()
+                .orElseThrow(() -> new StoreException(
+                        StoreException.Kind.REFUSED,
+                        Sentence.of("outcome.put-key-back", Sentence.of("outcome.saga-encrypted"))));
     }
 
-    /** In the order of the rows. */
-    static List<SagaSnapshot> snapshots(JdbcSession session, List<Long> rows) throws SQLException {
-        List<SagaSnapshot> sagas = Batches.list(session, SagaSql.READ, rows, SagaRows::withoutRequests);
-        sagas.sort(Comparator.comparingInt(saga -> rows.indexOf(saga.lease().row())));
+    /** In the order of the rows. Leaves out the sagas that cannot be decrypted. */
+    static List<SagaSnapshot> snapshots(JdbcSession session, PayloadCipher cipher, List<Long> rows)
+            throws SQLException {
+        Map<String, SagaSnapshot> sagas = new HashMap<>();
+        Batches.forEach(session, SagaSql.READ, rows, row -> {
+            try {
+                sagas.put(row.getString("saga_id"), withoutRequests(row, SagaContent.INPUT.read(row, cipher)));
+            } catch (UnreadableException e) {
+                log.error("saga={} its input: {}", row.getString("saga_id"), e.getMessage());
+            }
+        });
         Map<String, List<SagaLogEntry>> entries = new HashMap<>();
-        Batches.forEach(
-                session,
-                SagaSql.ENTRIES,
-                sagas.stream().map(saga -> saga.id().value()).toList(),
-                row -> entries.computeIfAbsent(row.getString("saga_id"), _ -> new ArrayList<>())
-                        .add(entry(row)));
-        return sagas.stream()
+        Batches.forEach(session, SagaSql.ENTRIES, List.copyOf(sagas.keySet()), row -> {
+            String saga = row.getString("saga_id");
+            try {
+                entries.computeIfAbsent(saga, _ -> new ArrayList<>())
+                        .add(entry(row, SagaContent.RESPONSE.read(row, cipher)));
+            } catch (UnreadableException e) {
+                log.error("saga={} a response: {}", saga, e.getMessage());
+                sagas.remove(saga);
+            }
+        });
+        return sagas.values().stream()
+                .sorted(Comparator.comparingInt(
+                        saga -> rows.indexOf(saga.lease().row())))
                 .map(saga -> saga.withEntries(entries.getOrDefault(saga.id().value(), List.of())))
                 .toList();
     }
 
-    private static SagaSnapshot withoutRequests(Row row) throws SQLException {
+    private static SagaSnapshot withoutRequests(Row row, byte[] input) throws SQLException {
         return new SagaSnapshot(
                 new SagaLease(row.getLong("id"), row.getInt("lease_epoch")),
                 new SagaId(row.getString("saga_id")),
@@ -59,7 +88,7 @@ final class SagaRows {
                 row.getInt("version"),
                 row.text("biz_id"),
                 SagaStatus.of(row.getInt("status")),
-                row.getBytes("payload"),
+                input,
                 micros(row.getLong("age_micros")),
                 row.getInt("crashes"),
                 row.getInt("marks"),
@@ -82,7 +111,7 @@ final class SagaRows {
                 Map.of());
     }
 
-    static SagaLogEntry entry(Row rows) throws SQLException {
+    private static SagaLogEntry entry(Row rows, byte[] response) throws SQLException {
         String request = rows.getString("request_id");
         return new SagaLogEntry(
                 request,
@@ -96,7 +125,7 @@ final class SagaRows {
                 rows.getInt("mark"),
                 micros(rows.getLong("due_micros")),
                 rows.getString("status_url"),
-                rows.text("response"),
+                new String(response, StandardCharsets.UTF_8),
                 ErrorColumns.read(rows, "last_error"));
     }
 

@@ -16,10 +16,10 @@ public final class SagaSql {
 
     static final MultiRowSql CREATE = MultiRowSql.fineGrained(
             """
-            INSERT INTO saga_instance (saga_id, saga_type, version, task_id, biz_id, status, payload, lock_key, held_lock,
-                                       lease_owner, lease_epoch, attempts, next_retry_time)
+            INSERT INTO saga_instance (saga_id, saga_type, version, task_id, biz_id, status, payload, payload_key, lock_key,
+                                       held_lock, lease_owner, lease_epoch, attempts, next_retry_time)
             VALUES (…)
-            """, "(?, ?, ?, ?, ?, {saga.created}, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND)");
+            """, "(?, ?, ?, ?, ?, {saga.created}, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND)");
 
     static final String CREATE_ONE = CREATE.exactly(1);
 
@@ -64,6 +64,13 @@ public final class SagaSql {
          WHERE lease_owner = 0 AND id IN ((…))
         """, "?");
 
+    /** Undoes the claim of a saga that cannot be decrypted, until its key may be back. */
+    static final MultiRowSql PARK = MultiRowSql.of("""
+        UPDATE saga_instance FORCE INDEX (PRIMARY)
+           SET lease_owner = 0, attempts = attempts - 1, next_retry_time = UTC_TIMESTAMP(3) + INTERVAL 1 MINUTE
+         WHERE id IN ((…))
+        """, "?");
+
     static final String GIVE_BACK = """
         UPDATE saga_instance
            SET crashes = 0, lease_owner = IF(lease_epoch = ?, 0, lease_owner)
@@ -72,7 +79,7 @@ public final class SagaSql {
 
     /** A saga with a lock ages from its first request, which is written in the transaction that takes the lock. */
     static final MultiRowSql READ = MultiRowSql.of("""
-        SELECT id, lease_epoch, saga_id, saga_type, version, biz_id, status, payload, crashes, marks,
+        SELECT id, lease_epoch, saga_id, saga_type, version, biz_id, status, payload, payload_key, crashes, marks,
                COALESCE(TIMESTAMPDIFF(MICROSECOND,
                                       IF(lock_key IS NULL, created_at,
                                          (SELECT MIN(l.created_at) FROM saga_log l WHERE l.saga_id = s.saga_id)),
@@ -89,7 +96,7 @@ public final class SagaSql {
 
     static final MultiRowSql ENTRIES = MultiRowSql.of("""
         SELECT saga_id, request_id, step_seq, action_status, tries, misses, uncounted, asks, mark,
-               TIMESTAMPDIFF(MICROSECOND, UTC_TIMESTAMP(3), next_try_time) AS due_micros, status_url, COALESCE(response, '') AS response,
+               TIMESTAMPDIFF(MICROSECOND, UTC_TIMESTAMP(3), next_try_time) AS due_micros, status_url, response, payload_key,
                last_error, last_error_sentence
           FROM saga_log FORCE INDEX (k_saga)
          WHERE saga_id IN ((…))
@@ -143,15 +150,15 @@ public final class SagaSql {
 
     static final MultiRowSql INSERT_ENTRIES = MultiRowSql.fineGrained(
             """
-            INSERT INTO saga_log (action_status, tries, misses, asks, mark, next_try_time, status_url, response, last_error,
-                                  last_error_sentence, request_id, saga_id, step_seq, step_name)
+            INSERT INTO saga_log (action_status, tries, misses, asks, mark, next_try_time, status_url, response, payload_key,
+                                  last_error, last_error_sentence, request_id, saga_id, step_seq, step_name)
             VALUES (…)
-            """, "(?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, ?, ?, ?, ?, ?, ?, ?, ?)");
+            """, "(?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, ?, ?, ?, ?, ?, ?, ?, ?, ?)");
 
     static final MultiRowSql UPDATE_ENTRIES = new MultiRowSql(rows -> """
         UPDATE saga_log FORCE INDEX (PRIMARY)
            SET action_status = ?, tries = ?, misses = ?, asks = ?, uncounted = ?, mark = ?, status_url = ?, last_error = ?, last_error_sentence = ?,
-               next_try_time = UTC_TIMESTAMP(3) + INTERVAL CASE request_id %s END MICROSECOND,
+               payload_key = ?, next_try_time = UTC_TIMESTAMP(3) + INTERVAL CASE request_id %s END MICROSECOND,
                response = CASE request_id %s END,
                %s
          WHERE action_status = ? AND tries = ? AND misses = ? AND asks = ? AND request_id IN (?%s)
@@ -193,7 +200,7 @@ public final class SagaSql {
 
     static final String DELIVER = """
         UPDATE saga_log
-           SET action_status = ?, response = ?, last_error = ?, last_error_sentence = ?,
+           SET action_status = ?, response = ?, payload_key = ?, last_error = ?, last_error_sentence = ?,
                next_try_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND,
                %s
          WHERE request_id = ? AND action_status IN ({step.sent}, {step.unknown})

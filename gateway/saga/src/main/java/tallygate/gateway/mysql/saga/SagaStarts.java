@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -31,9 +32,11 @@ final class SagaStarts {
     record Start(NewSaga saga, Optional<Lease> task) {}
 
     private final JdbcSession session;
+    private final PayloadCipher cipher;
     private final IdentityHashMap<Start, StartResult> results = new IdentityHashMap<>();
 
-    private SagaStarts(JdbcSession session) {
+    private SagaStarts(JdbcSession session, PayloadCipher cipher) {
+        this.cipher = cipher;
         this.session = session;
     }
 
@@ -41,8 +44,8 @@ final class SagaStarts {
      * @return the results, in the same order
      * @throws GuardFailed if the lease of a task is lost, or a new saga is stale
      */
-    static List<StartResult> write(JdbcSession session, List<Start> starts) throws SQLException {
-        return new SagaStarts(session).write(starts);
+    static List<StartResult> write(JdbcSession session, PayloadCipher cipher, List<Start> starts) throws SQLException {
+        return new SagaStarts(session, cipher).write(starts);
     }
 
     private List<StartResult> write(List<Start> starts) throws SQLException {
@@ -101,7 +104,7 @@ final class SagaStarts {
     /** A duplicate key undoes only this statement. */
     private boolean tryInsertAll(List<Start> starts) throws SQLException {
         try {
-            Batches.update(session, SagaSql.CREATE, starts, SagaStarts::bind);
+            Batches.update(session, SagaSql.CREATE, starts, this::bind);
             return true;
         } catch (SQLException e) {
             if (SqlErrorClassifier.isDuplicateKey(e)) {
@@ -128,17 +131,19 @@ final class SagaStarts {
         return new StartResult.Fresh(SagaRows.fresh(start.saga(), params.key()));
     }
 
-    private static void bind(Params params, Start start) throws SQLException {
+    private void bind(Params params, Start start) throws SQLException {
         NewSaga saga = start.saga();
         boolean isHeld = saga.holder().isPresent();
+        PayloadCipher.Ciphertext input = SagaContent.input(cipher, saga.id().value(), saga.payload());
         params.addAll(
                         saga.id().value(),
                         saga.kind().type(),
                         saga.kind().version(),
                         start.task().map(Lease::id),
                         IdColumns.column(saga.bizId()))
-                .addBlob(saga.payload())
+                .addBlob(input.bytes())
                 .addAll(
+                        input.key(),
                         saga.takesLock() ? lockKey(saga.bizId()) : null,
                         refuses(saga) ? lockKey(saga.bizId()) : null,
                         saga.holder().map(NewSaga.Holder::owner).orElse(0L),

@@ -35,11 +35,11 @@ public class SagaStores extends LedgerStores {
     }
 
     public SagaStore sagas() {
-        return new MySqlSagaStore(urgent, DISCREPANCIES);
+        return new MySqlSagaStore(urgent, cipher, DISCREPANCIES);
     }
 
     public SagaPaymentStore sagaPayments(BookingContext context, Function<String, AskableAccounts> askable) {
-        return new MySqlSagaPaymentStore(urgent, DISCREPANCIES, new PendingRefunds(cipher, context), askable);
+        return new MySqlSagaPaymentStore(urgent, cipher, DISCREPANCIES, new PendingRefunds(cipher, context), askable);
     }
 
     public WaitingSagas waitingSagas() {
@@ -59,7 +59,7 @@ public class SagaStores extends LedgerStores {
     }
 
     public SagaAdminStore sagaAdmin() {
-        return new MySqlSagaAdminStore(pool);
+        return new MySqlSagaAdminStore(pool, cipher);
     }
 
     /** Whether an operator has resumed a route although the lane of a restore is still paused. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -63,14 +64,16 @@ final class SagaTransitions {
     }
 
     private final JdbcSession session;
+    private final PayloadCipher cipher;
 
-    private SagaTransitions(JdbcSession session) {
+    private SagaTransitions(JdbcSession session, PayloadCipher cipher) {
+        this.cipher = cipher;
         this.session = session;
     }
 
     /** @throws GuardFailed if a saga's lease is lost, or one of its requests has changed */
-    static Result write(JdbcSession session, List<Transition> transitions) throws SQLException {
-        return new SagaTransitions(session).write(transitions);
+    static Result write(JdbcSession session, PayloadCipher cipher, List<Transition> transitions) throws SQLException {
+        return new SagaTransitions(session, cipher).write(transitions);
     }
 
     private Result write(List<Transition> transitions) throws SQLException {
@@ -94,11 +97,11 @@ final class SagaTransitions {
         // In the order in which the timeline shows them: the results, what follows from them, and the next sends.
         List<Transition.Write> writes =
                 made.stream().flatMap(one -> one.writes().stream()).toList();
-        SagaRequests.updateExisting(session, writes);
+        SagaRequests.updateExisting(session, cipher, writes);
         for (Transition transition : made) {
             writeDetails(transition);
         }
-        SagaRequests.insertNew(session, writes);
+        SagaRequests.insertNew(session, cipher, writes);
         UndoneSagas.watch(session, rows(made, one -> one.to().isRolledBack()));
         List<TransitionResult> results = new ArrayList<>();
         for (Transition transition : transitions) {

@@ -14,6 +14,7 @@ import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.ledger.Money;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.IdColumns;
@@ -106,10 +107,15 @@ final class UndoneSagas {
 
     private record LastStep(String name, Sentence error) {}
 
+    private static final String POSTPONE =
+            "UPDATE saga_undone SET check_at = UTC_TIMESTAMP(3) + INTERVAL 1 MINUTE WHERE saga_row = ?";
+
     private final Transactor transactor;
+    private final PayloadCipher cipher;
     private final DiscrepancyWriter discrepancies;
 
-    UndoneSagas(Transactor transactor, DiscrepancyWriter discrepancies) {
+    UndoneSagas(Transactor transactor, PayloadCipher cipher, DiscrepancyWriter discrepancies) {
+        this.cipher = cipher;
         this.transactor = transactor;
         this.discrepancies = discrepancies;
     }
@@ -134,7 +140,11 @@ final class UndoneSagas {
 
     /** @return the number of rows changed in {@code saga_undone}, which is 0 if another node was first */
     private int check(JdbcSession session, long row, Function<String, PaymentFeed> feeds) throws SQLException {
-        SagaSnapshot saga = SagaRows.snapshot(session, row);
+        List<SagaSnapshot> readable = SagaRows.snapshots(session, cipher, List.of(row));
+        if (readable.isEmpty()) {
+            return session.update(POSTPONE, row);
+        }
+        SagaSnapshot saga = readable.getFirst();
         OrderSagas order = OrderSagas.lock(session, saga);
         Optional<Watched> found = session.prepare(WATCHED, row)
                 .first(one -> new Watched(

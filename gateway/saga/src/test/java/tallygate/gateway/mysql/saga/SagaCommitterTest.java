@@ -24,6 +24,9 @@ import org.junit.jupiter.api.Test;
 import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.SagaStoreRig;
 import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
+import tallygate.gateway.mysql.encryption.PayloadKeys;
+import tallygate.gateway.mysql.encryption.WrappingKeys;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.SqlErrorClassifier;
 import tallygate.gateway.mysql.jdbc.Transactor;
@@ -53,7 +56,8 @@ class SagaCommitterTest {
     private final SagaStoreRig rig = new SagaStoreRig(TestDatabases.embedded());
     private final RealSagas sagas = new RealSagas(rig);
     private final Queue<Runnable> threads = new ArrayDeque<>();
-    private final SagaCommitter committer = new SagaCommitter(new Observed(), threads::add);
+    private final SagaCommitter committer = new SagaCommitter(
+            new Observed(), new PayloadCipher(new PayloadKeys(WrappingKeys.NONE, new Observed())), threads::add);
     private Connection connection;
     private int statements;
     private int commits;

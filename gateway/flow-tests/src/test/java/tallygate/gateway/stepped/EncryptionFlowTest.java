@@ -1,0 +1,269 @@
+package tallygate.gateway.stepped;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tallygate.gateway.mysql.RootSql;
+import tallygate.gateway.saga.SagaId;
+import tallygate.gateway.stepped.StubReceiver.Reply;
+
+/** Puts a customer's name into every kind of input, and looks for it wherever the gateway writes. */
+@Tag("slow")
+@Tag("mysql-ci")
+class EncryptionFlowTest {
+    private static final String NAME = "Ottoline Quillfeather";
+    private static final String MARKER = "Quillfeather";
+    private static final String ADDRESS = MARKER + "@example.org";
+    private static final String BODY = "{\"name\":\"" + NAME + "\"}";
+    private static final String REASON = "{\"reason\":\"checked\"}";
+    private static final String OLD_KEY = "{ id: old, key: \"AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=\" }";
+    private static final String NEW_KEY = "{ id: new, key: \"Hx4dHBsaGRgXFhUUExIREA8ODQwLCgkIBwYFBAMCAQA=\" }";
+    private static final String SHOP = """
+        approvals: off
+        endpoints:
+          - { name: shop, provider: stripe, secrets: [SECRET], route: orders, additional-routes: [ship] }
+        routes:
+          orders: { handler: { kind: http, url: "RECEIVER/orders" } }
+          mails: { handler: { kind: http, url: "RECEIVER/mails" } }
+          ship: { handler: { kind: saga, saga: ship } }
+        statements: { shop: { format: stripe } }
+        sagas:
+          participants: { shop: { url: "RECEIVER/steps" } }
+          definitions:
+            ship:
+              steps:
+                - { name: label, participant: shop, action: /label, compensation: /undo, timeout: 20s, timeout-floor: 20s }
+                - { name: send, participant: shop, action: /send, pivot: true, timeout: 20s, timeout-floor: 20s }
+            checkout:
+              steps:
+                - { name: label, participant: shop, action: /label, compensation: /undo, timeout: 20s, timeout-floor: 20s }
+                - { name: send, participant: shop, action: /later, pivot: true, timeout: 20s, timeout-floor: 20s }
+        """;
+
+    private static final Set<String> CONTENT = Set.of(
+            "async_task.content",
+            "async_task.payload",
+            "callback_conflict.request",
+            "doubted_response.sample",
+            "payload_history.content",
+            "rejected_callback.request",
+            "response_form.form",
+            "saga_instance.payload",
+            "saga_log.response",
+            "task_attempt.response");
+
+    @TempDir
+    Path folder;
+
+    private SteppedGateway gateway;
+
+    @AfterEach
+    void stop() throws Exception {
+        gateway.close();
+    }
+
+    private static String withKeys(String... keys) {
+        return SHOP + "privacy: { keys: [" + String.join(", ", keys) + "] }\n";
+    }
+
+    private void useEveryFeature(String config) throws Exception {
+        gateway = new SteppedGateway(folder, config);
+        StubReceiver shop = gateway.receiver();
+        shop.respond("/steps/label", _ -> Reply.json(BODY));
+        shop.respond("/steps/later", 503);
+        shop.respond(
+                "/steps/send",
+                call -> call.body().contains("refused")
+                        ? new Reply(409, Map.of(), "{\"reason\":\"no mailbox " + ADDRESS + "\",\"to\":" + BODY + "}")
+                        : Reply.json("{}"));
+        shop.respond("/orders", call -> switch (call.json().path("bizId").asText()) {
+            case "json" -> Reply.json("{\"code\":9,\"msg\":\"cannot ship to " + NAME + "\"}");
+            case "text" -> new Reply(200, Map.of(), "cannot ship to " + NAME);
+            case "refused" ->
+                new Reply(
+                        422,
+                        Map.of("Tallygate-Failure", "refused"),
+                        "{\"reason\":\"no mailbox " + ADDRESS + "\",\"to\":" + BODY + "}");
+            default -> Reply.of(204);
+        });
+
+        for (String order : List.of("paid", "json", "text", "refused")) {
+            assertThat(gateway.stripe("shop", payment(order, 5000))).isEqualTo(200);
+            gateway.advance(ofSeconds(2));
+        }
+        assertThat(gateway.stripe("shop", payment("paid", 6000))).isEqualTo(200);
+        assertThat(gateway.stripe(gateway.node(), "shop", payment("forged", 1), "whsec_b3RoZXI="))
+                .isEqualTo(401);
+        post("/sagas", "{\"saga\":\"checkout\",\"key\":\"cart\",\"bizId\":\"cart\",\"payload\":" + BODY + "}");
+        post("/tasks", "{\"route\":\"mails\",\"eventId\":\"by-api\",\"bizType\":\"mail\",\"payload\":" + BODY + "}");
+        gateway.execute("INSERT INTO async_task (route, biz_type, biz_id, event_id, payload)"
+                + " VALUES ('mails', 'mail', 'A', 'by-sql', '" + BODY + "')");
+        String failed = gateway.column("SELECT id FROM async_task WHERE route = 'orders' AND biz_id = 'refused'")
+                .getFirst();
+        post("/tasks/" + failed + "/content", "{\"content\":\"for " + NAME + "\",\"reason\":\"a typo\"}");
+        importFailedTask();
+        String statement = "balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,"
+                + "customer_name,description\ntxn_1,2026-05-02 09:00:00,eur,1.00,0,1.00,charge,ch_1,%1$s,%1$s\n"
+                        .formatted(NAME);
+        assertThat(gateway.command(
+                                "reconcile",
+                                "import",
+                                "--account",
+                                "shop",
+                                Files.write(folder.resolve("report.csv"), statement.getBytes(UTF_8))
+                                        .toString())
+                        .err())
+                .doesNotContain(MARKER);
+        gateway.advance(ofMinutes(2));
+        for (String doubt : gateway.column("SELECT id FROM discrepancy WHERE kind = 'success-doubted'")) {
+            String path = "/discrepancies/" + doubt;
+            JsonNode version = gateway.get("/api/v1" + path).json().findValue("version");
+            post(path + "/answer", "{\"answer\":\"failure\",\"reason\":\"checked\",\"version\":" + version + "}");
+        }
+        gateway.advance(ofMinutes(1));
+    }
+
+    private String payment(String order, long amount) {
+        return gateway.payment(order, amount).replace("\"currency\"", "\"shipping\":" + BODY + ",\"currency\"");
+    }
+
+    private void post(String path, String json) {
+        var response = gateway.post("/api/v1" + path, json);
+        assertThat(response.status()).as(response.body()).isBetween(200, 202);
+    }
+
+    private void importFailedTask() throws Exception {
+        RootSql.execute(gateway.database(), """
+            CREATE TABLE shop_task AS
+            SELECT 1 AS id, 'mails' AS biz_type, 'A' AS biz_id, 'imported' AS event_id, '%s' AS payload, 3 AS status, 0 AS retry_count,
+                   NOW() AS next_retry_time, 'down' AS last_error, NOW() AS created_at, NOW() AS updated_at
+            """.formatted(BODY));
+        try {
+            var result = gateway.command("import-tasks", "--table", "shop_task");
+            assertThat(result.exit()).as(result.err()).isZero();
+        } finally {
+            RootSql.execute(gateway.database(), "DROP TABLE shop_task");
+        }
+    }
+
+    private boolean checklistPassesEncryption() throws Exception {
+        String line = gateway.command("checklist")
+                .out()
+                .lines()
+                .filter(one -> one.contains("Stored payloads are encrypted"))
+                .findFirst()
+                .orElseThrow();
+        return line.contains("[passed]");
+    }
+
+    /** The waiting saga goes on with its input, and operators can read the rest. */
+    private void assertContentIsIntact() throws Exception {
+        gateway.receiver().respond("/steps/later", _ -> Reply.json("{}"));
+        int before = gateway.receiver().requests("/steps/later").size();
+        gateway.advance(ofMinutes(5));
+        List<StubReceiver.Request> calls = gateway.receiver().requests("/steps/later");
+        assertThat(calls).hasSize(before + 1);
+        assertThat(calls.getLast().body()).contains(BODY);
+        var saga = new SagaId(calls.getLast().json().path("sagaId").asText());
+        assertThat(gateway.stores().sagaAdmin().timeline(saga))
+                .anySatisfy(line -> assertThat(line.response()).startsWith("{\"name\":"));
+
+        assertThat(gateway.receiver().requests("/mails"))
+                .hasSize(2)
+                .allSatisfy(call -> assertThat(call.body()).contains(NAME));
+        assertThat(gateway.column("SELECT id FROM discrepancy WHERE kind = 'success-doubted'"))
+                .map(id -> gateway.get("/api/v1/discrepancies/" + id + "/responses")
+                        .json())
+                .map(JsonNode::toString)
+                .hasSize(2)
+                .allSatisfy(report -> assertThat(report).contains("cannot ship to " + NAME));
+        assertThat(gateway.stores().rejected().list("", Long.MAX_VALUE, 10))
+                .singleElement()
+                .satisfies(rejected -> assertThat(rejected.isIntact()).isTrue());
+        assertThat(gateway.stores().vault().unreadable()).isZero();
+    }
+
+    @Test
+    void withAKeyNothingIsReadable() throws Exception {
+        useEveryFeature(withKeys(OLD_KEY));
+
+        assertThat(ReadableText.find(gateway, MARKER)).isEmpty();
+        assertThat(checklistPassesEncryption()).isTrue();
+        assertContentIsIntact();
+    }
+
+    @Test
+    void contentFromBeforeTheKeyIsEncryptedOnceEveryNodeHasIt() throws Exception {
+        useEveryFeature(SHOP);
+        assertThat(ReadableText.find(gateway, MARKER)).isEqualTo(CONTENT);
+        assertThat(checklistPassesEncryption()).isFalse();
+
+        gateway.writeConfig(withKeys(OLD_KEY));
+        gateway.addNode();
+        gateway.advance(ofMinutes(2));
+        assertThat(ReadableText.find(gateway, MARKER))
+                .as("the first node could no longer read it")
+                .isEqualTo(CONTENT);
+        assertThat(checklistPassesEncryption()).isFalse();
+
+        gateway.stopNode();
+        gateway.advance(ofMinutes(2));
+        assertThat(ReadableText.find(gateway, MARKER)).isEmpty();
+        assertThat(checklistPassesEncryption()).isTrue();
+        assertContentIsIntact();
+    }
+
+    @Test
+    void reencryptionLeavesNothingUnderTheOldKey() throws Exception {
+        useEveryFeature(withKeys(OLD_KEY));
+        gateway.writeConfig(withKeys(NEW_KEY, OLD_KEY));
+        gateway.restart();
+
+        post("/privacy/reencrypt", REASON);
+        gateway.advance(ofMinutes(2));
+
+        for (String table : gateway.column("SELECT table_name FROM information_schema.columns"
+                + " WHERE table_schema = DATABASE() AND column_name = 'payload_key'")) {
+            assertThat(gateway.number("SELECT COUNT(*) FROM " + table + " WHERE payload_key = 1"))
+                    .as(table)
+                    .isZero();
+        }
+        gateway.execute("DELETE FROM payload_key WHERE id = 1");
+        gateway.writeConfig(withKeys(NEW_KEY));
+        gateway.restart();
+        assertContentIsIntact();
+    }
+
+    @Test
+    void aSagaThatCannotBeDecryptedWaitsAndStopsNoOther() throws Exception {
+        gateway = new SteppedGateway(folder, withKeys(OLD_KEY));
+        gateway.receiver().respond("/steps", 503);
+        for (String cart : List.of("A", "B")) {
+            post("/sagas", "{\"saga\":\"ship\",\"key\":\"%1$s\",\"bizId\":\"%1$s\",\"payload\":{}}".formatted(cart));
+        }
+        gateway.runUntilIdle();
+        gateway.execute("UPDATE saga_instance SET payload = REVERSE(payload) WHERE biz_id = 'A'");
+        gateway.receiver().respond("/steps", _ -> Reply.json("{}"));
+        String states = "SELECT CONCAT(biz_id, ' ', status, ' ', held) FROM saga_instance ORDER BY biz_id";
+
+        gateway.advance(ofMinutes(5));
+        assertThat(gateway.column(states)).containsExactly("A 1 0", "B 2 0");
+        assertThat(gateway.column("SELECT kind FROM alert_open")).contains("payload-unreadable");
+
+        gateway.execute("UPDATE saga_instance SET payload = REVERSE(payload) WHERE biz_id = 'A'");
+        gateway.advance(ofMinutes(2));
+        assertThat(gateway.column(states)).containsExactly("A 2 0", "B 2 0");
+    }
+}
