@@ -125,7 +125,7 @@ public final class Gateway {
         this.loaded = loaded;
         this.runtime = runtime;
         this.stores = stores;
-        this.restore = new RestorePause(stores, runtime);
+        this.restore = new RestorePause(stores, runtime, config.dataDir());
         var tokens = new ResultTokens(stores::resultKey);
         GatewayGauges.register(tokens, "task", runtime.meters());
         this.tools = runtime.tools(
@@ -136,6 +136,9 @@ public final class Gateway {
                 runtime,
                 bookingContext,
                 new ConfiguredAccounts(this::currentConfig, this::bindings)::askableForSaga,
+                saga -> Optional.ofNullable(maintenance)
+                        .map(jobs -> jobs.isCatchingUp(saga))
+                        .orElse(true),
                 responseForms,
                 restore::isOn);
         this.localHandlers = new LocalHandlers(
@@ -569,6 +572,7 @@ public final class Gateway {
         sagas.drain(workerBudget.remaining());
         localHandlers.awaitClosed();
         Optional.ofNullable(history).ifPresent(HistoryWriter::flush);
+        restore.recordLastRows();
         node.close();
         alerts.close();
         stores.close();

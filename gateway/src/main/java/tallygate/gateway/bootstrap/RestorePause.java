@@ -1,8 +1,11 @@
 package tallygate.gateway.bootstrap;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
@@ -12,6 +15,7 @@ import tallygate.gateway.mysql.task.RestoredLanes;
 import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
+import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.work.LaneStore;
 
 /**
@@ -19,6 +23,7 @@ import tallygate.gateway.task.work.LaneStore;
  * what the shop has done since. A restore needs all nodes stopped, so the pause can only end while a node runs.
  */
 final class RestorePause {
+    private static final Logger log = LoggerFactory.getLogger(RestorePause.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Actor GATEWAY = new Actor("tallygate", "gateway");
     private static final String SUBJECT = "database";
@@ -26,10 +31,12 @@ final class RestorePause {
     private final MySqlStores stores;
     private final Alerts alerts;
     private final JobScheduler jobs;
+    private final LastSeen lastSeen;
     private volatile boolean isOn;
-    private boolean isWatching;
+    private volatile boolean isOpen;
 
-    RestorePause(MySqlStores stores, RuntimeContext runtime) {
+    RestorePause(MySqlStores stores, RuntimeContext runtime, Path dataDir) {
+        this.lastSeen = new LastSeen(stores.restoreEvidence(), dataDir);
         this.stores = stores;
         this.alerts = runtime.alerts();
         this.jobs = runtime.newScheduler();
@@ -41,12 +48,20 @@ final class RestorePause {
 
     /** Call before this node joins the cluster. */
     void open(Collection<String> routes, Runnable onEnd) {
+        if (lastSeen.hasDatabaseGoneBack()) {
+            log.error("the database lacks rows that this node has seen in it, so it was restored; starting paused");
+            stores.restoreEvidence().endSessions();
+            stores.lanes().pause(LaneStore.RESTORE, GATEWAY, RestoredLanes.WHY);
+        }
         isOn = lasts();
         if (isOn) {
             pause(routes);
             stores.recordDowntime();
-            if (!isWatching) {
-                isWatching = true;
+        }
+        if (!isOpen) {
+            isOpen = true;
+            jobs.schedule("last-seen", INTERVAL, lastSeen::record);
+            if (isOn) {
                 jobs.schedulePaced("restore-pause", INTERVAL, () -> watch(onEnd));
             }
         }
@@ -82,6 +97,17 @@ final class RestorePause {
             onEnd.run();
         }
         return NextRun.after(isOn ? INTERVAL : Duration.ofMinutes(1));
+    }
+
+    /** Call when this node has stopped writing. */
+    void recordLastRows() {
+        try {
+            if (isOpen) {
+                lastSeen.record();
+            }
+        } catch (StoreException e) {
+            log.warn("kind={} the newest rows were not recorded", e.kind());
+        }
     }
 
     void close() {

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -59,6 +60,7 @@ public final class SagaModule {
     private final RuntimeContext runtime;
     private final BookingContext booking;
     private final Function<String, AskableAccounts> askable;
+    private final Predicate<String> isCatchingUp;
     private final BooleanSupplier isRestored;
     private final JobScheduler jobs;
     private final ParticipantFactory participants;
@@ -73,6 +75,7 @@ public final class SagaModule {
 
     /**
      * @param askable by the name of a definition, those of the accounts that feed it
+     * @param isCatchingUp by the name of a definition, whether its payments may still be recovered after the start
      * @param isRestored while it holds, no saga runs and no result is read
      */
     public SagaModule(
@@ -80,10 +83,12 @@ public final class SagaModule {
             RuntimeContext runtime,
             BookingContext booking,
             Function<String, AskableAccounts> askable,
+            Predicate<String> isCatchingUp,
             ResponseForms forms,
             BooleanSupplier isRestored) {
         this.isRestored = isRestored;
         this.askable = askable;
+        this.isCatchingUp = isCatchingUp;
         this.stores = stores;
         this.booking = booking;
         this.runtime = runtime;
@@ -196,7 +201,7 @@ public final class SagaModule {
     }
 
     private SagaPaymentStore payments() {
-        return stores.sagaPayments(booking, askable);
+        return stores.sagaPayments(booking, askable, isCatchingUp);
     }
 
     private PaymentFeed feed(String saga) {

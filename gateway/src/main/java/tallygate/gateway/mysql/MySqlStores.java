@@ -61,6 +61,10 @@ public class MySqlStores extends AdminStores {
         return pool.read("restored", session -> new RestoredQueries(session).run());
     }
 
+    public RestoreEvidence restoreEvidence() {
+        return new RestoreEvidence(pool);
+    }
+
     public InventedDeliveries inventedDeliveries() {
         return new InventedDeliveries(pool, lanes);
     }

@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URLDecoder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +18,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 
-/** What a restored database does under {@code serve --paused} because time has passed. */
+/** What a restored database does because time has passed, with and without {@code serve --paused}. */
 @Tag("slow")
 class RestoreFlowTest {
     private static final String CONFIG = """
@@ -116,6 +120,107 @@ class RestoreFlowTest {
 
         assertThat(actions("A")).containsExactly("freeze", "ship");
         assertThat(gateway.ledger()).isEqualTo(Map.of("first", 5000L, "A", 5000L));
+    }
+
+    private List<String> pausedRoutes() throws Exception {
+        return gateway.column("SELECT route FROM lane WHERE paused_at IS NOT NULL");
+    }
+
+    private Path dataFolder() {
+        return gateway.configFile().resolveSibling("data");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"payment", "saga", "action"})
+    void aNodeThatRemembersMoreThanItsDatabaseStartsPaused(String lost) throws Exception {
+        checkOut("A", "A");
+        gateway.execute(
+                "INSERT INTO user_session (session_key, user_id, created_at, seen_at, confirmed_at, ends_at, origin,"
+                        + " agent) VALUES ('key', 1, NOW(), NOW(), NOW(), NOW() + INTERVAL 1 DAY, '', '')");
+        backup.take();
+        switch (lost) {
+            case "payment" -> pay("A");
+            case "saga" -> checkOut("B", "B");
+            default -> gateway.stores().lanes().pause("checkout", new Actor("operator", "test"), "maintenance");
+        }
+        gateway.advance(ofSeconds(2));
+        int calls = gateway.receiver().requests("/shop").size();
+
+        backup.restore(gateway, ofMinutes(30));
+        gateway.addNode();
+        gateway.advance(ofMinutes(15));
+
+        assertThat(pausedRoutes()).containsExactlyInAnyOrder("checkout", "tallygate:restore");
+        assertThat(gateway.column("SELECT kind FROM alert_open")).contains("data-restored");
+        assertThat(gateway.number("SELECT COUNT(*) FROM user_session")).isZero();
+        assertThat(gateway.receiver().requests("/shop")).hasSize(calls);
+    }
+
+    @Test
+    void aNodeThatComesBackAfterTheResumePausesNothing() throws Exception {
+        backup.take();
+        checkOut("A", "A");
+        pay("A");
+        gateway.stopNode();
+        byte[] otherNode = Files.readAllBytes(dataFolder().resolve("last-seen.json"));
+        backup.restore(gateway, ofMinutes(3));
+        gateway.addNode();
+        assertThat(pausedRoutes()).contains("checkout");
+        resume();
+
+        gateway.stopNode();
+        Files.write(dataFolder().resolve("last-seen.json"), otherNode);
+        gateway.addNode();
+
+        assertThat(pausedRoutes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nothing lost", "another installation", "damaged file", "no file"})
+    void withoutEvidenceOfALossNothingIsPaused(String situation) throws Exception {
+        backup.take();
+        if (!situation.equals("nothing lost")) {
+            checkOut("A", "A");
+        }
+        gateway.advance(ofMinutes(1));
+        backup.restore(gateway, ofMinutes(3));
+        switch (situation) {
+            case "another installation" -> gateway.execute("UPDATE result_key SET secret = REVERSE(secret)");
+            case "damaged file" -> Files.writeString(dataFolder().resolve("last-seen.json"), "{\"data");
+            case "no file" -> Files.delete(dataFolder().resolve("last-seen.json"));
+            default -> {}
+        }
+
+        gateway.addNode();
+
+        assertThat(pausedRoutes()).isEmpty();
+    }
+
+    @Test
+    void aNewPodExpiresNoCheckoutBeforeItHasReadTheProvidersEvents() throws Exception {
+        checkOut("A", "A");
+        checkOut("unpaid", "unpaid");
+        backup.take();
+        pay("A");
+        backup.restore(gateway, ofMinutes(3));
+        Files.deleteIfExists(dataFolder().resolve("last-seen.json"));
+
+        gateway.addNode();
+        gateway.advance(ofMinutes(1));
+
+        assertThat(actions("A")).containsExactly("freeze", "ship");
+        assertThat(actions("unpaid")).containsExactly("freeze", "unfreeze");
+    }
+
+    @Test
+    void aProviderThatCannotBeAskedDelaysExpiryByTenMinutes() throws Exception {
+        checkOut("unpaid", "unpaid");
+        gateway.receiver().respond("/v1/events", 503);
+        gateway.restart().advance(ofMinutes(9));
+        assertThat(actions("unpaid")).containsExactly("freeze");
+
+        gateway.advance(ofMinutes(2));
+        assertThat(actions("unpaid")).containsExactly("freeze", "unfreeze");
     }
 
     @Test

@@ -43,6 +43,7 @@ public final class ActivityWatch implements AutoCloseable {
             "audit-chain",
             "audit-anchor",
             "task-alerts",
+            "last-seen",
             "approved-deliveries");
 
     private static final Rest COVERED_REST = new Rest(Duration.ofMillis(150), Duration.ofMinutes(2));

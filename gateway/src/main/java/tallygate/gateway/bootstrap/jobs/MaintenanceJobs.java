@@ -6,10 +6,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.HttpHandlerConfig;
 import tallygate.config.LocalHandlerConfig;
 import tallygate.config.RouteConfig;
+import tallygate.config.SagaConfig;
 import tallygate.gateway.alert.OutageRules;
 import tallygate.gateway.audit.AuditAnchorWriter;
 import tallygate.gateway.audit.AuditChainStore;
@@ -54,6 +56,8 @@ public final class MaintenanceJobs implements AutoCloseable {
     private static final Duration SUMMARY_INTERVAL = Duration.ofMinutes(5);
     private static final Duration SUMMARY_PAUSE = Duration.ofMillis(100);
 
+    private static final Duration CATCH_UP_MAX = Duration.ofMinutes(10);
+
     /** For jobs that page through a provider's API or import large files. */
     private static final Duration LONG_RUN = Duration.ofHours(1);
 
@@ -66,6 +70,7 @@ public final class MaintenanceJobs implements AutoCloseable {
     private final ClockRepair clockRepair;
     private final GapAlert gapAlert;
     private final GapCheckJob gapCheck;
+    private final long startedAt;
     private final BackgroundJob scheduledGapCheck;
     private boolean hasCheckedGaps;
 
@@ -90,6 +95,7 @@ public final class MaintenanceJobs implements AutoCloseable {
                 stores.reconcile().orderQuestions(),
                 config,
                 runtime.alerts());
+        this.startedAt = runtime.nanos().getAsLong();
         var gaps = factory.gapCheck();
         this.gapCheck = new GapCheckJob(
                 gaps,
@@ -110,10 +116,24 @@ public final class MaintenanceJobs implements AutoCloseable {
         this.scheduledGapCheck = jobs.definePaced(OutageRules.GAP_CHECK, POLL_INTERVAL, LONG_RUN, this::checkGaps);
     }
 
-    /** A paused start may follow a restore, which like a failover has lost webhooks of the last minutes. */
+    /** Whether an account that pays a definition's checkouts has yet to be compared with its event list. */
+    public boolean isCatchingUp(String saga) {
+        return runtime.nanos().getAsLong() - startedAt < CATCH_UP_MAX.toNanos()
+                && config.get().endpointsOfSaga(saga).stream()
+                        .map(EndpointConfig::account)
+                        .anyMatch(account -> !gapCheck.hasCaughtUp(account)
+                                && accounts.eventLists().containsKey(account));
+    }
+
+    /**
+     * A start may follow a restore, which like a failover has lost webhooks of the last minutes. That is likely if it
+     * is paused. A checkout must not expire even if it is unlikely.
+     */
     private NextRun checkGaps() throws InterruptedException {
         if (!hasCheckedGaps
-                && stores.lanes().lanes().stream().anyMatch(lane -> lane.pause().isPresent())) {
+                && (config.get().sagas().definitions().values().stream().anyMatch(SagaConfig::awaitsPayment)
+                        || stores.lanes().lanes().stream()
+                                .anyMatch(lane -> lane.pause().isPresent()))) {
             gapCheck.recordFailover();
         }
         hasCheckedGaps = true;

@@ -106,6 +106,7 @@ abstract class SagaQueueRig {
                         .with(new LoggedAlerts()),
                 BookingContext.NONE,
                 _ -> AskableAccounts.NONE,
+                _ -> false,
                 new ResponseForms(stores.responseForms()),
                 () -> false);
         node.open(((Loading.Loaded) loading).config(), number);

@@ -46,7 +46,7 @@ public final class GapCheckJob {
     private final AtomicLong failovers = new AtomicLong();
 
     /** By account, the failovers that a complete comparison has covered. */
-    private final Map<String, Long> coveredFailovers = new HashMap<>();
+    private final Map<String, Long> coveredFailovers = new ConcurrentHashMap<>();
 
     /** The accounts whose last comparison failed. */
     private final Set<String> failing = ConcurrentHashMap.newKeySet();
@@ -87,6 +87,11 @@ public final class GapCheckJob {
     public void recordFailover() {
         failovers.incrementAndGet();
         pace.reset();
+    }
+
+    /** Whether the account's events have been compared up to the present, after a {@link #recordFailover}. */
+    public boolean hasCaughtUp(String account) {
+        return coveredFailovers.getOrDefault(account, 0L) > 0;
     }
 
     /** Keys or addresses may have changed, so the next run checks every account anew. */

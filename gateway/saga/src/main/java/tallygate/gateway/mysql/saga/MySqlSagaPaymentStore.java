@@ -74,14 +74,20 @@ public final class MySqlSagaPaymentStore implements SagaPaymentStore {
     private final MoneyStandings standings;
     private final PendingRefunds pendingRefunds;
     private final Function<String, AskableAccounts> askable;
+    private final Predicate<String> isCatchingUp;
 
-    /** @param askable by the name of a definition, those of the accounts that feed it */
+    /**
+     * @param askable by the name of a definition, those of the accounts that feed it
+     * @param isCatchingUp by the name of a definition; while it holds, none of its sagas expires
+     */
     public MySqlSagaPaymentStore(
             Transactor transactor,
             PayloadCipher cipher,
             DiscrepancyWriter discrepancies,
             PendingRefunds pendingRefunds,
-            Function<String, AskableAccounts> askable) {
+            Function<String, AskableAccounts> askable,
+            Predicate<String> isCatchingUp) {
+        this.isCatchingUp = isCatchingUp;
         this.transactor = transactor;
         this.undone = new UndoneSagas(transactor, cipher, discrepancies);
         this.completed = new CompletedCheckouts(transactor, discrepancies);
@@ -225,6 +231,8 @@ public final class MySqlSagaPaymentStore implements SagaPaymentStore {
     @Override
     public Wait check(SagaSnapshot saga, Step step, Money price, PaymentFeed feed) {
         long row = saga.lease().row();
+        // Read first, so that the transaction sees what has been recovered.
+        boolean mayLackPayment = isCatchingUp.test(saga.type());
         return transactor.transaction("check saga payment", session -> {
             OrderSagas order = OrderSagas.lock(session, saga);
             Times times = session.prepare(TIMES, saga.id().request(Direction.FORWARD, step.seq()), row)
@@ -265,6 +273,7 @@ public final class MySqlSagaPaymentStore implements SagaPaymentStore {
                 questions.beginWait(price);
             }
             if (left.isPositive()
+                    || mayLackPayment
                     || SagaPauses.isPaused(session, feed)
                     || (SagaPauses.lastRestore(session, saga).isPresent() && PaymentsUnderWay.isReportedMissing(order))
                     || PaymentsUnderWay.exist(order, feed, times.started(), deadline, times.now())) {

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import tallygate.gateway.mysql.encryption.WrappingKeys;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -38,8 +39,10 @@ public class SagaStores extends LedgerStores {
         return new MySqlSagaStore(urgent, cipher, DISCREPANCIES);
     }
 
-    public SagaPaymentStore sagaPayments(BookingContext context, Function<String, AskableAccounts> askable) {
-        return new MySqlSagaPaymentStore(urgent, cipher, DISCREPANCIES, new PendingRefunds(cipher, context), askable);
+    public SagaPaymentStore sagaPayments(
+            BookingContext context, Function<String, AskableAccounts> askable, Predicate<String> isCatchingUp) {
+        return new MySqlSagaPaymentStore(
+                urgent, cipher, DISCREPANCIES, new PendingRefunds(cipher, context), askable, isCatchingUp);
     }
 
     public WaitingSagas waitingSagas() {
