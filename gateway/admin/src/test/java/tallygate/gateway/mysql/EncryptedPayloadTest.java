@@ -287,7 +287,10 @@ class EncryptedPayloadTest {
         }
         try (AdminStores stores = stores(newFirst())) {
             long asked = stores.approvals().request(new ReencryptPayloads(), LIN, "rotation");
-            assertThat(stores.vault().step(2)).as("nobody has agreed").isFalse();
+            while (stores.vault().step(2)) {}
+            assertThat(cell("SELECT GROUP_CONCAT(payload_key ORDER BY id) FROM async_task"))
+                    .as("until someone agrees, only plain text is encrypted")
+                    .isEqualTo("2,2,2,1");
             assertThat(stores.approvals().decide(asked, true, MARTA, "")).isEqualTo(Outcome.DONE);
             assertThat(stores.vault().step(2)).isTrue();
         }

@@ -266,4 +266,23 @@ class EncryptionFlowTest {
         gateway.advance(ofMinutes(2));
         assertThat(gateway.column(states)).containsExactly("A 2 0", "B 2 0");
     }
+
+    @Test
+    void theRunbookEndsASagaWhoseKeyIsLost() throws Exception {
+        gateway = new SteppedGateway(folder, withKeys(OLD_KEY));
+        gateway.receiver().respond("/steps/label", _ -> Reply.json(BODY));
+        gateway.receiver().respond("/steps/later", 503);
+        post("/sagas", "{\"saga\":\"checkout\",\"key\":\"A\",\"bizId\":\"A\",\"payload\":{}}");
+        gateway.writeConfig(withKeys(NEW_KEY));
+        gateway.restart().advance(ofMinutes(2));
+
+        String runbook = Files.readString(Path.of("../../docs/en/runbooks/integrity.md"));
+        gateway.execute(runbook.split("```sql|;\n```")[1].replace("LOST-KEY-ID", "old"));
+        post("/sagas/" + gateway.column("SELECT saga_id FROM saga_instance").getFirst() + "/settle", REASON);
+        long failures = gateway.stores().vault().unreadable();
+        gateway.advance(ofMinutes(5));
+
+        assertThat(gateway.column("SELECT status FROM saga_instance")).containsExactly("4");
+        assertThat(gateway.stores().vault().unreadable()).isEqualTo(failures);
+    }
 }

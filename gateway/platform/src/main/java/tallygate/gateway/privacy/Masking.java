@@ -3,6 +3,7 @@ package tallygate.gateway.privacy;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tallygate.gateway.text.EmailAddresses;
 import tallygate.signature.LetterCase;
 
 /**
@@ -11,8 +12,6 @@ import tallygate.signature.LetterCase;
  */
 public final class Masking {
     private static final Pattern DIGITS = Pattern.compile("(?<![0-9])[0-9](?:[ -]?[0-9]){12,18}(?![0-9])");
-    private static final Pattern EMAIL =
-            Pattern.compile("(?<![\\w.+-])[\\w.+-]{1,64}(?:@|%40)[A-Za-z0-9-]{1,63}\\.[A-Za-z0-9.-]{2,190}");
     /** The letter is tested first, because each test for a word boundary scans back over all combining marks. */
     private static final Pattern AUTHORIZATION =
             Pattern.compile("(?=B)\\b(Bearer|Basic) (?=[\\w.~+/-]{0,200}[0-9=_])[\\w.~+/=-]{8,}");
@@ -31,7 +30,7 @@ public final class Masking {
     /** For a page. */
     public static String text(String content) {
         String masked = FieldMasker.mask(content);
-        masked = addresses(masked);
+        masked = EmailAddresses.masked(masked);
         masked = AUTHORIZATION.matcher(masked).replaceAll("$1 •••");
         return cards(ENCODED_DOCUMENT.matcher(masked).replaceAll("$1••••"));
     }
@@ -49,11 +48,6 @@ public final class Masking {
         }
         int scheme = LetterCase.lower(name).endsWith("authorization") ? value.indexOf(' ') : -1;
         return value.substring(0, scheme + 1) + "•••";
-    }
-
-    /** Masks e-mail addresses only. */
-    public static String addresses(String text) {
-        return EMAIL.matcher(text).replaceAll("••••");
     }
 
     /** Masks card numbers only, for stored and logged text. */

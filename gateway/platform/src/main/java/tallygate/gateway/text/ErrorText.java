@@ -3,7 +3,6 @@ package tallygate.gateway.text;
 import java.util.List;
 import tallygate.callback.Cause;
 import tallygate.callback.Sentence;
-import tallygate.gateway.privacy.Masking;
 
 /** Errors for the database and log lines: one line, printable, at most 512 characters. */
 public final class ErrorText {
@@ -27,7 +26,7 @@ public final class ErrorText {
     public static Sentence of(Sentence error) {
         int[] left = {CHARS_MAX - error.mapTexts(_ -> "").english().length()};
         return error.mapTexts(text -> {
-            String kept = left[0] < 2 ? "" : of(Masking.addresses(text), left[0]);
+            String kept = left[0] < 2 ? "" : of(EmailAddresses.masked(text), left[0]);
             left[0] -= kept.length();
             return kept;
         });

@@ -73,7 +73,7 @@ final class CustomerTraces {
                 }
             }
         } catch (UnreadableException e) {
-            throw ActionHandler.refused(new TaskId(row.getLong("id")), e.getMessage());
+            throw ActionHandler.refused(new TaskId(row.getLong("id")), String.valueOf(e.getMessage()));
         }
     }
 

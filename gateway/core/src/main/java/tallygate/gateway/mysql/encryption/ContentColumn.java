@@ -79,10 +79,14 @@ public record ContentColumn(
         }
     }
 
-    /** For display: gives nothing if the row cannot be decrypted. */
+    /** Gives nothing, and raises no alert, if the row cannot be decrypted. For content that no work waits for. */
     public byte[] readOrEmpty(Row row, PayloadCipher cipher) throws SQLException {
+        int key = row.getInt("payload_key");
+        byte[] stored = row.bytes(column);
         try {
-            return read(row, cipher);
+            return key == 0 || stored.length == 0
+                    ? stored
+                    : Gcm.decrypt(cipher.keys().find(key), stored, aad.map(row));
         } catch (UnreadableException _) {
             return new byte[0];
         }
