@@ -55,7 +55,7 @@ class ArchitectureTest {
         alert: text
         audit: alert
         embedded:
-        privacy: alert runtime
+        privacy: alert runtime text
         runtime: alert text trace
         text:
         trace:

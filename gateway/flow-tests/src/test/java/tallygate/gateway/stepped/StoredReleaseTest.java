@@ -137,6 +137,11 @@ class StoredReleaseTest {
                 .extracting(StubReceiver.Request::body)
                 .isEmpty();
         assertThat(Points.BOOKED).isEmpty();
+        assertThat(gateway.column("SELECT payload_key FROM saga_instance"
+                        + " UNION SELECT payload_key FROM saga_log WHERE LENGTH(response) > 0"))
+                .as("sagas were stored in plain text")
+                .isNotEmpty()
+                .doesNotContain("0");
 
         redeliveredWebhooksAreDuplicates();
         refundsFollowTheirPayments();
