@@ -2,8 +2,8 @@
 #   docker build -t tallygate .                       the production image, without compiler, database or load tools
 #   docker build --target demo -t tallygate-demo .    the same plus MariaDB; it starts the demo
 # Both run unprivileged, and a running gateway writes only to /data: docker run --read-only --cap-drop ALL -v tallygate:/data …
-# Pin both base images by digest where builds must be repeatable: --build-arg BUILD=eclipse-temurin:25-jdk@sha256:…
-ARG BUILD=eclipse-temurin:25-jdk
+# Pin both base images by digest where builds must be repeatable: --build-arg BUILD=maven:3.10-eclipse-temurin-25@sha256:…
+ARG BUILD=maven:3.10-eclipse-temurin-25
 ARG RUNTIME=debian:13-slim
 
 FROM ${BUILD} AS build
@@ -15,10 +15,7 @@ RUN jlink --no-header-files --no-man-pages --strip-java-debug-attributes --compr
 WORKDIR /src
 COPY . .
 # A checkout is built first; an unpacked archive is ready. Only the program is copied on, not whatever else lies in the folder.
-RUN if [ -f pom.xml ]; then \
-      apt-get update && apt-get install -y --no-install-recommends maven \
-      && mvn -B -ntp -Prelease -DskipTests package && cd gateway/target/tallygate; \
-    fi \
+RUN if [ -f pom.xml ]; then mvn -B -ntp -Prelease -DskipTests package && cd gateway/target/tallygate; fi \
  && mkdir /dist && cp -r --parents bin lib config/docs config/tallygate.example.yaml LICENSE /dist \
  && if [ -d sbom ]; then cp -r sbom THIRD-PARTY.txt /dist; fi \
  && rm -rf /dist/lib/embedded /dist/lib/loadtest /dist/lib/*.aot \

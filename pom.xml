@@ -59,7 +59,6 @@
     <lint.plugin.test>${lint.common} -Xep:NullAway:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ReferenceEquality:OFF</lint.plugin.test>
     <lint.skip>true</lint.skip>
     <argLine/>
-    <jdk.bin/>
     <!-- The default tier; the profiles ci and full widen it. These are JUnit tag expressions: see docs/contributing/testing.md. -->
     <tests.selected>!slow &amp; !full &amp; !nightly</tests.selected>
     <packaged.selected>${tests.selected}</packaged.selected>
@@ -98,10 +97,10 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <commonmark.version>0.33.0</commonmark.version>
     <errorprone.version>2.54.0</errorprone.version>
-    <flyway.version>13.13.0</flyway.version>
+    <flyway.version>13.15.0</flyway.version>
     <gatling-charts.version>3.15.1</gatling-charts.version>
-    <greenmail.version>2.1.15</greenmail.version>
-    <helm-java.version>0.0.19</helm-java.version>
+    <greenmail.version>2.1.19</greenmail.version>
+    <helm-java.version>0.0.21</helm-java.version>
     <jmh.version>1.37</jmh.version>
     <jte.version>3.2.5</jte.version>
     <kafka.version>4.4.0</kafka.version>
@@ -120,7 +119,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <!-- The starter is compiled against the oldest line that it serves, and the example shop runs it on a current one. -->
     <spring-boot.version>3.5.16</spring-boot.version>
-    <example-boot.version>4.1.3</example-boot.version>
+    <example-boot.version>4.2.1</example-boot.version>
   </properties>
 
   <dependencyManagement>
@@ -196,7 +195,7 @@
       <dependency>
         <groupId>com.marcnuri.helm-java</groupId><artifactId>linux-amd64</artifactId><version>${helm-java.version}</version>
       </dependency>
-      <dependency><groupId>io.kubernetes</groupId><artifactId>client-java-api</artifactId><version>24.0.0</version></dependency>
+      <dependency><groupId>io.kubernetes</groupId><artifactId>client-java-api</artifactId><version>27.0.1</version></dependency>
       <dependency>
         <groupId>com.icegreen</groupId><artifactId>greenmail-junit5</artifactId><version>${greenmail.version}</version>
       </dependency>
@@ -275,7 +274,7 @@
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>
       <!-- The management listener's web library. What it brings for clients and other platforms stays out. -->
       <dependency>
-        <groupId>com.linecorp.armeria</groupId><artifactId>armeria</artifactId><version>1.40.0</version>
+        <groupId>com.linecorp.armeria</groupId><artifactId>armeria</artifactId><version>1.44.0</version>
         <exclusions>
           <exclusion><groupId>com.aayushatharva.brotli4j</groupId><artifactId>brotli4j</artifactId></exclusion>
           <exclusion><groupId>com.google.code.findbugs</groupId><artifactId>jsr305</artifactId></exclusion>
@@ -296,13 +295,13 @@
         <groupId>org.commonmark</groupId><artifactId>commonmark-ext-heading-anchor</artifactId><version>${commonmark.version}</version>
       </dependency>
       <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId><version>${jte.version}</version></dependency>
-      <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><version>1.62.0</version></dependency>
+      <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><version>1.66.1</version></dependency>
       <!-- the only artifact that carries a recent axe.min.js; nothing else of it is used -->
       <dependency>
         <groupId>com.deque.html.axe-core</groupId><artifactId>playwright</artifactId><version>4.11.3</version>
         <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
-      <dependency><groupId>org.webjars.npm</groupId><artifactId>htmx.org</artifactId><version>2.0.10</version></dependency>
+      <dependency><groupId>org.webjars.npm</groupId><artifactId>htmx.org</artifactId><version>2.0.11</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version></dependency>
       <dependency>
@@ -335,11 +334,11 @@
   <build>
     <pluginManagement>
       <plugins>
-        <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
-        <plugin><artifactId>maven-assembly-plugin</artifactId><version>3.7.1</version></plugin>
+        <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
         <plugin>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
           <executions>
             <execution><id>sources</id><goals><goal>jar-no-fork</goal></goals></execution>
           </executions>
@@ -348,7 +347,7 @@
           <!-- Gives a library's jar a POM without a parent, so that it can be installed from the archive. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
-          <version>1.8.0</version>
+          <version>1.10.2</version>
           <executions>
             <execution><id>flatten</id><phase>process-resources</phase><goals><goal>flatten</goal></goals></execution>
           </executions>
@@ -358,7 +357,7 @@
           <!-- Lists the licences of all dependencies. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>license-maven-plugin</artifactId>
-          <version>2.7.1</version>
+          <version>2.11.0</version>
           <executions>
             <execution><id>list-licences</id><phase>prepare-package</phase><goals><goal>add-third-party</goal></goals></execution>
           </executions>
@@ -396,8 +395,8 @@
         <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version></plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
-        <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><artifactId>maven-enforcer-plugin</artifactId><version>3.7.0</version></plugin>
+        <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><artifactId>maven-enforcer-plugin</artifactId><version>3.8.0</version></plugin>
         <plugin><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
@@ -414,16 +413,15 @@
           </executions>
         </plugin>
         <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
-        <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version></plugin>
-        <plugin><artifactId>maven-failsafe-plugin</artifactId><version>3.6.1</version></plugin>
-        <plugin><artifactId>maven-toolchains-plugin</artifactId><version>3.3.0</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.1</version></plugin>
+        <plugin><artifactId>maven-site-plugin</artifactId><version>3.22.0</version></plugin>
+        <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version></plugin>
+        <plugin><artifactId>maven-failsafe-plugin</artifactId><version>3.7.0</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.9.1</version></plugin>
         <plugin><groupId>io.gatling</groupId><artifactId>gatling-maven-plugin</artifactId><version>4.21.12</version></plugin>
         <plugin><groupId>gg.jte</groupId><artifactId>jte-maven-plugin</artifactId><version>${jte.version}</version></plugin>
         <plugin>
-          <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version>
-          <configuration><skip>true</skip><executable>${jdk.bin}java</executable></configuration>
+          <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version>
+          <configuration><skip>true</skip><executable>${java.home}/bin/java</executable></configuration>
           <executions>
             <execution>
               <!-- Runs microbenchmarks, by hand: mvn -pl MODULE -am test-compile exec:exec@jmh -Djmh=NAME -->
@@ -442,58 +440,19 @@
     </pluginManagement>
 
     <plugins>
-      <!-- The toolchains plugin's own message names no remedy; this one does, and comes first. -->
       <plugin>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <inherited>false</inherited>
+        <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
-            <id>jdk-25-is-installed</id>
-            <phase>validate</phase>
-            <goals><goal>run</goal></goals>
+            <id>tools</id>
+            <inherited>false</inherited>
+            <goals><goal>enforce</goal></goals>
             <configuration>
-              <target>
-                <fileset id="jdk25" dir="/" erroronmissingdir="false">
-                  <include name="usr/lib/jvm/*/release"/>
-                  <include name="Library/Java/JavaVirtualMachines/*/Contents/Home/release"/>
-                  <include name="opt/*/release"/>
-                  <include name="opt/java/*/release"/>
-                  <containsregexp expression="^JAVA_VERSION=&quot;(2[5-9]|[3-9][0-9])"/>
-                </fileset>
-                <fileset id="jdk25.home" dir="${user.home}" erroronmissingdir="false">
-                  <include name=".jdks/*/release"/>
-                  <include name=".sdkman/candidates/java/*/release"/>
-                  <containsregexp expression="^JAVA_VERSION=&quot;(2[5-9]|[3-9][0-9])"/>
-                </fileset>
-                <pathconvert property="jdk25.found" refid="jdk25" setonempty="false"/>
-                <pathconvert property="jdk25.home.found" refid="jdk25.home" setonempty="false"/>
-                <condition property="jdk25.here">
-                  <or>
-                    <javaversion atleast="25"/>
-                    <isset property="jdk25.found"/>
-                    <isset property="jdk25.home.found"/>
-                    <available file="${user.home}/.m2/toolchains.xml"/>
-                  </or>
-                </condition>
-                <fail unless="jdk25.here">
-                  Tallygate is built with JDK 25 or newer, and none was found: install one (for example Eclipse Temurin
-                  25) under /usr/lib/jvm, /opt, ~/.jdks or with sdkman, or set JAVA_HOME to it. Maven itself may run on
-                  JDK 17.
-                </fail>
-              </target>
+              <rules>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
+                <requireJavaVersion><version>[25,)</version></requireJavaVersion>
+              </rules>
             </configuration>
-          </execution>
-        </executions>
-      </plugin>
-
-      <plugin>
-        <!-- It is not marked as thread-safe, but finds the JDKs in the root module, which is built alone. .mvn/jvm.config hides the
-             warning that Maven would repeat for each module. -->
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals><goal>select-jdk-toolchain</goal></goals>
-            <configuration><version>[25,)</version></configuration>
           </execution>
         </executions>
       </plugin>
@@ -503,7 +462,7 @@
         <configuration>
           <showWarnings>true</showWarnings>
           <compilerArgs>
-            <!-- Maven on JDK 25 compiles in its own JVM, which stays warm. On an older JDK it starts javac with these options. Most
+            <!-- Maven compiles in its own JVM, which stays warm. For Error Prone, it starts javac with these options. Most
                  compiles are short: the first JIT compiler, little inlining and one collector thread cost least. -->
             <arg>-J-XX:TieredStopAtLevel=${javac.jit}</arg>
             <arg>-J-XX:FreqInlineSize=50</arg>
@@ -540,12 +499,6 @@
   </build>
 
   <profiles>
-    <!-- No toolchain is selected if Maven's own JDK fits. The exec plugin would then take java and jlink from the PATH. -->
-    <profile>
-      <id>own-jdk</id>
-      <activation><jdk>[25,)</jdk></activation>
-      <properties><jdk.bin>${java.home}/bin/</jdk.bin></properties>
-    </profile>
     <!-- Active unless -DskipTests is given, which so downloads no browser or broker, and builds the demo's archive instead. -->
     <profile>
       <id>tests</id>
@@ -627,8 +580,6 @@
                 <goals><goal>enforce</goal></goals>
                 <configuration>
                   <rules>
-                    <requireMavenVersion><version>[3.8.7,)</version></requireMavenVersion>
-                    <requireJavaVersion><version>[17,)</version></requireJavaVersion>
                     <dependencyConvergence/>
                     <banDuplicatePomDependencyVersions/>
                     <requirePluginVersions/>

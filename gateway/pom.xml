@@ -199,7 +199,7 @@
                 <goals><goal>exec</goal></goals>
                 <configuration>
                   <skip>false</skip>
-                  <executable>${jdk.bin}jlink</executable>
+                  <executable>${java.home}/bin/jlink</executable>
                   <arguments combine.self="override">
                     <argument>--no-header-files</argument>
                     <argument>--no-man-pages</argument>

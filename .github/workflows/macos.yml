@@ -21,5 +21,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25, cache: maven }
+      - uses: stCarolas/setup-maven@v5
+        with: { maven-version: 3.10.3 }
       - run: brew install mariadb
       - run: mvn -B -ntp verify '-Dtests.selected=!full & !nightly'

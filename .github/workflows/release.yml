@@ -29,6 +29,8 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25 }
+      - uses: stCarolas/setup-maven@v5
+        with: { maven-version: 3.10.3 }
       - name: Build the archives
         run: |
           version=${GITHUB_REF_NAME#v}

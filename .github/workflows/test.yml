@@ -22,6 +22,8 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25, cache: maven }
+      - uses: stCarolas/setup-maven@v5
+        with: { maven-version: 3.10.3 }
       - run: mvn -B -ntp verify
 
   ci:

@@ -22,9 +22,9 @@
   <dependencies>
     <dependency><groupId>tallygate</groupId><artifactId>tallygate-callback-handlers</artifactId><scope>test</scope></dependency>
     <dependency><groupId>tallygate</groupId><artifactId>tallygate-signature</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId><version>33.3.0</version><scope>test</scope></dependency>
+    <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId><version>34.1.0</version><scope>test</scope></dependency>
     <dependency>
-      <groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId><version>1.2.0</version>
+      <groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId><version>1.3.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -43,7 +43,7 @@
       <exclusions><exclusion><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk15on</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
-      <groupId>com.braintreepayments.gateway</groupId><artifactId>braintree-java</artifactId><version>3.52.0</version>
+      <groupId>com.braintreepayments.gateway</groupId><artifactId>braintree-java</artifactId><version>3.57.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -55,7 +55,7 @@
       <groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.version}</version><scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.gocardless</groupId><artifactId>gocardless-pro</artifactId><version>9.20.1</version><scope>test</scope>
+      <groupId>com.gocardless</groupId><artifactId>gocardless-pro</artifactId><version>9.22.0</version><scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.squareup</groupId><artifactId>square</artifactId><version>47.1.0.20260819</version><scope>test</scope>
@@ -66,7 +66,7 @@
       <groupId>com.apple.itunes.storekit</groupId><artifactId>app-store-server-library</artifactId><version>5.2.0</version>
       <scope>test</scope>
     </dependency>
-    <dependency><groupId>com.auth0</groupId><artifactId>java-jwt</artifactId><version>4.5.1</version><scope>test</scope></dependency>
+    <dependency><groupId>com.auth0</groupId><artifactId>java-jwt</artifactId><version>4.6.2</version><scope>test</scope></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><scope>test</scope></dependency>
   </dependencies>
 

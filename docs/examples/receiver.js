@@ -1,4 +1,4 @@
-// The receiver of receiver.md, for Node 18 or later. It needs that page's two tables, and the route's secret in TALLYGATE_SECRET.
+// The receiver of receiver.md, for Node.js 26 or later. It needs that page's two tables, and the route's secret in TALLYGATE_SECRET.
 // npm install mysql2 && DB_URL=mysql://user:password@127.0.0.1/shop node receiver.js
 const { createHmac, timingSafeEqual } = require('node:crypto');
 const { createServer } = require('node:http');

@@ -51,7 +51,7 @@
         <groupId>tallygate</groupId><artifactId>tallygate-admin</artifactId><version>${project.version}</version><type>test-jar</type>
       </dependency>
       <dependency><groupId>tallygate</groupId><artifactId>tallygate-receiver</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>3.18.0</version></dependency>
+      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>3.22.0</version></dependency>
       <dependency><groupId>org.reactivestreams</groupId><artifactId>reactive-streams</artifactId><version>1.0.4</version></dependency>
     </dependencies>
   </dependencyManagement>
@@ -168,7 +168,7 @@
             </executions>
           </plugin>
           <plugin>
-            <!-- Mutation testing. PIT's own plugin ignores the toolchain, and Maven may run on an older JDK. -->
+            <!-- Mutation testing. -->
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <dependencies>

@@ -14,7 +14,7 @@
     <!-- What these frameworks bring reaches no class path that runs in production. -->
     <enforcer.skip>true</enforcer.skip>
     <mdep.analyze.skip>true</mdep.analyze.skip>
-    <db-scheduler.version>16.0.0</db-scheduler.version>
+    <db-scheduler.version>16.12.0</db-scheduler.version>
   </properties>
 
   <dependencies>
@@ -34,7 +34,7 @@
       <groupId>com.github.kagkarlsson</groupId><artifactId>db-scheduler</artifactId><version>${db-scheduler.version}</version>
     </dependency>
     <dependency>
-      <groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><version>5.6.1</version>
+      <groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><version>5.7</version>
     </dependency>
     <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

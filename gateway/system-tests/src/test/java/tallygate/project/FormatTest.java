@@ -15,9 +15,6 @@ import org.junit.jupiter.api.Test;
 /**
  * Every source file is as the formatter writes it. {@code mvn test -Dtest=FormatTest
  * -Dsurefire.failIfNoSpecifiedTests=false -Dtallygate.format=apply} rewrites what is not.
- *
- * <p>Spotless cannot replace this test: it runs the formatter inside Maven, and on JDK 17 the formatter cannot parse
- * these sources.
  */
 @Tag("slow")
 class FormatTest {

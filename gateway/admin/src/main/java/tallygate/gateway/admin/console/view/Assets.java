@@ -13,7 +13,7 @@ import tallygate.signature.Header;
 
 /** Serves the console's stylesheet, scripts and icon from memory. */
 public final class Assets {
-    private static final String HTMX = "/META-INF/resources/webjars/htmx.org/2.0.10/dist/htmx.min.js";
+    private static final String HTMX = "/META-INF/resources/webjars/htmx.org/2.0.11/dist/htmx.min.js";
     private static final Header KEEP = new Header("Cache-Control", "public, max-age=3600");
 
     private final Map<String, HttpReply> files = new LinkedHashMap<>();
