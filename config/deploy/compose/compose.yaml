@@ -16,6 +16,8 @@ x-gateway: &gateway
   image: ${TALLYGATE_IMAGE:-tallygate:0.13.0}
   # An image of this name in a registry would be a stranger's. setup.sh and update.sh pull your own.
   pull_policy: never
+  # Names the trial's payload key. Production's is in its configuration.
+  env_file: [{ path: "${TALLYGATE_CONFIG_FOLDER:-./secrets/gateway}/privacy.env", required: false }]
   user: "10001:10001"
   read_only: true
   cap_drop: [ALL]
@@ -101,7 +103,7 @@ services:
       # depends on this one.
       - source: made-by-setup
     # Production has a volume of its own, so that it starts without the trial's events.
-    volumes: ["${MARIADB_VOLUME:-mariadb}:/var/lib/mysql"]
+    volumes: ["${MARIADB_VOLUME:-mariadb}:/var/lib/mysql", "mariadb-socket:/run/mysqld"]
     networks: [back]
     healthcheck:
       test: ["CMD", "healthcheck.sh", "--connect", "--innodb_initialized"]
@@ -109,6 +111,26 @@ services:
       timeout: 3s
       retries: 20
       start_period: 60s
+
+  backup:
+    image: mariadb:11.4
+    scale: ${MARIADB_SERVERS:-1}
+    command: [sh, /compose/lib/automatic.sh]
+    restart: unless-stopped
+    logging: *logging
+    read_only: true
+    security_opt: ["no-new-privileges:true"]
+    network_mode: none
+    environment:
+      BACKUP_DAYS: ${BACKUP_DAYS:-7}
+      MARIADB_VOLUME: ${MARIADB_VOLUME:-mariadb}
+    volumes:
+      - "${MARIADB_VOLUME:-mariadb}:/var/lib/mysql:ro"
+      - mariadb-socket:/run/mysqld:ro
+      - ./lib:/compose/lib:ro
+      - { type: bind, source: ./secrets, target: /compose/secrets, read_only: true, bind: { create_host_path: false } }
+      - { type: bind, source: ./backups, target: /compose/backups, bind: { create_host_path: false } }
+    depends_on: [mariadb]
 
   # Only restore.sh --try starts it, and deletes it afterwards.
   spare:
@@ -191,6 +213,7 @@ volumes:
   gateway-2: {}
   mariadb: {}
   mariadb-live: {}
+  mariadb-socket: {}
   prometheus: {}
   grafana: {}
 

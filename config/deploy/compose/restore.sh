@@ -25,11 +25,17 @@ for option; do
 done
 [ -d secrets/gateway ] || fail 78 "Copy the folder secrets here, and run sh setup.sh first."
 open_backups
-[ -n "$backup" ] || backup=$PWD/$(newest_backup)
+if [ -z "$backup" ]; then
+  newest=$(newest_backup)
+  earlier=$(earlier_database "$newest")
+  [ -z "$earlier" ] || fail 65 "The newest backup, $newest, is of a database that was created after $earlier.
+A machine that is started before its restore makes such a backup. Name the folder to restore. Nothing was changed."
+  backup=$PWD/$newest
+fi
 [ -r "$backup/dump.sql.gz" ] || fail 66 "$backup holds no readable dump.sql.gz. Name a folder that backup.sh has made."
 gzip -t "$backup/dump.sql.gz" 2>/dev/null || fail 65 "$backup/dump.sql.gz is damaged, so nothing was changed. Use another copy or backup."
 
-# A wiped machine backs up an empty database, and that backup is the newest.
+# A backup of a database that was emptied by mistake may be the newest.
 larger=$(find backups/ -name dump.sql.gz -size "+$((2 * $(wc -c <"$backup/dump.sql.gz")))c" | sort | tail -n 1)
 [ -z "$larger" ] || echo "Warning: ${larger%/*} is over twice as large as $backup. To restore that one, name its folder." >&2
 
@@ -89,6 +95,10 @@ grep -vF -e /restore/restore.sql -e "$next" "$work/report" || :
 if [ $server = mariadb ]; then
   state="The restore is unfinished. Do not start the gateways: correct the cause, and run this command again."
   end_logs "$backup"
+  if newest=$(newest_backup 2>/dev/null) && continues "$newest"; then
+    copy_logs "$newest"
+    end_logs "$newest"
+  fi
 fi
 as_root $server mariadb --max-allowed-packet=1G <"$work/restore.sql"
 # With 1, restore-check says that some accounts need your help.
@@ -98,7 +108,7 @@ if [ $server = spare ]; then
   echo "The trial succeeded. Deliveries in the spare database: $(query spare 'SELECT COUNT(*) FROM tallygate.async_task')"
   state=
 else
-  state="The data is restored, and the routes are paused. Now run: docker compose up -d --wait && sh backup.sh"
+  state="The data is restored, and the routes are paused. Now run: docker compose up -d --wait"
   docker compose up -d --wait
   take_backup
   state=

@@ -21,8 +21,9 @@ fi
 
 # The containers read these files as other users. The outer folder keeps this machine's other users out.
 umask 022
-mkdir -p secrets/gateway secrets/tls secrets/ext $live/secrets
+mkdir -p secrets/gateway secrets/tls secrets/ext $live/secrets backups
 chmod 0700 secrets
+chmod 0700 backups/. 2>/dev/null || :
 open_to_containers() {
   find secrets/* config mariadb.cnf trial-receiver.cfg ../haproxy ../prometheus ../grafana \
     \( -type d ! -perm -555 -o -type f ! -perm -444 \) -exec chmod a+rX {} +
@@ -30,6 +31,9 @@ open_to_containers() {
 open_to_containers
 
 password() { openssl rand -hex 24; }
+payload_key() { openssl rand -base64 32; }
+# shellcheck disable=SC2016
+key_setting() { echo 'TALLYGATE__PRIVACY__KEYS='\''[{ id: first, key: "${file:/run/secrets/payload-key}" }]'\'; }
 signing_secret() { printf whsec_ && openssl rand -base64 24; }
 certificate() {
   openssl req -x509 -newkey rsa:2048 -nodes -days 90 -subj /CN=localhost -addext subjectAltName=DNS:localhost \
@@ -49,6 +53,12 @@ create() {
   fi
 }
 
+# Only a new installation gets a key, since nobody would back up one that an update has added.
+if [ ! -e secrets/db-root ]; then
+  create secrets/gateway/payload-key payload_key
+  create secrets/gateway/privacy.env key_setting
+  echo "Back up secrets/gateway/payload-key if the trial's data matters: without it, payloads cannot be read."
+fi
 create secrets/db-root password
 create secrets/grafana-admin password
 create secrets/gateway/db-password password
@@ -73,7 +83,7 @@ next='Start the gateways, or if they run, use sh update.sh:
 if [ $# -gt 0 ] && [ -e $live/tallygate.yaml ]; then
   next='If the gateways run, have them read it. Otherwise run docker compose up -d --wait.
   docker compose exec gateway-1 tallygate reload && docker compose exec gateway-2 tallygate reload'
-elif [ -d backups ] && ! has_containers && [ -e $live/tallygate.yaml ]; then
+elif [ -n "$(find backups/ -name dump.sql.gz)" ] && ! has_containers && [ -e $live/tallygate.yaml ]; then
   next='On a new machine, restore your data before the gateways start:
   sh restore.sh
 If this machine still has the data: docker compose up -d --wait'

@@ -126,6 +126,7 @@ if has_mariadb_service; then
   [ -z "$has_stopped" ] || take_backup
   announce mariadb "The database restarts now. Meanwhile webhooks get 503, and providers send them again."
   start mariadb
+  start --force-recreate backup
 fi
 announce haproxy "HAProxy restarts now. Meanwhile connections are refused, and providers send their webhooks again."
 start haproxy

@@ -1,4 +1,4 @@
-# The gateways' configuration in compose.yaml; the same for both.
+# The gateways' configuration in compose.yaml; the same for both. In a new installation, secrets/gateway/privacy.env sets privacy.keys.
 server:
   callbacks:
     bind: 0.0.0.0:8080

@@ -1,12 +1,16 @@
 # Functions that take backups. They need common.sh.
 # shellcheck shell=sh
 
-# Makes the folder backups, and waits until no other backup or restore runs.
 open_backups() {
   folder=$(setting TALLYGATE_CONFIG_FOLDER)
   [ -n "$folder" ] || [ ! -e secrets/live/tallygate.yaml ] || fail 78 "Compose does not use secrets/live yet. Run: sh setup.sh"
   has_mariadb_service || fail 78 "database.url names a server of your own. Back it up and restore it as docs/en/backup.md says."
   require_own mariadb
+  lock_backups
+}
+
+# Makes the folder backups, and waits until no other backup, update or restore runs.
+lock_backups() {
   umask 077
   mkdir -p backups
   chmod 0700 backups/. 2>/dev/null || :
@@ -48,6 +52,21 @@ copy_logs() {
 # The names, and only the names, of the keys and jars that the data needs beside it.
 needed_files() { find secrets/live/secrets secrets/ext -type f ! -name '.*' ! -name '*~' ! -name database.sql 2>/dev/null | sort; }
 
+# Identifies the database by its volume and the time of its creation, which a restore keeps.
+origin() {
+  created=$(query mariadb "SELECT DATE_FORMAT(MIN(installed_on), '%Y%m%dT%H%i%sZ') FROM tallygate.tallygate_schema") &&
+    echo "$(setting MARIADB_VOLUME | grep . || echo mariadb) $created"
+}
+
+# Usage: earlier_database BACKUP. Prints the newest backup that is older than this one's database, unless it is the trial's.
+earlier_database() {
+  [ -e "$1/origin" ] && read -r volume created <"$1/origin" || return 0
+  for dump in backups/*/dump.sql.gz; do
+    [ ! -e "${dump%/*}/origin" ] || grep -q "^$volume " "${dump%/*}/origin" || continue
+    dirname "$dump"
+  done | awk -v limit="backups/$created" '$0 < limit { found = $0 } END { print found }'
+}
+
 # A backup gets its name only when it is whole.
 take_backup() {
   rm -rf backups/.new
@@ -64,7 +83,9 @@ take_backup() {
   fi
   copy_logs backups/.new
   needed_files >backups/.new/needs
+  origin >backups/.new/origin
   backup=backups/$(date -u +%Y%m%dT%H%M%SZ)
+  while [ -e "$backup" ]; do sleep 1 && backup=backups/$(date -u +%Y%m%dT%H%M%SZ); done
   mv backups/.new "$backup"
   rm backups/.failed
   echo "Backed up to $backup."

@@ -8,10 +8,10 @@ copy_backups() {
   transfer -rtO --exclude '.*' --exclude dump.sql.gz backups/ "$1/" && transfer -rtO --exclude '.*' backups/ "$1/"
 }
 
-# Usage: expired_names CUTOFF <LISTING. The newest three complete backups stay. So do the newest three of over twice the latest
+# Usage: expired_names DAYS <LISTING. The newest three complete backups stay. So do the newest three of over twice the latest
 # size, because a wiped machine backs up an empty database.
 expired_names() {
-  sort -r -k 5 | awk -v cutoff="$1" '
+  sort -r -k 5 | awk -v cutoff="$(date -u -d "$1 days ago" +%Y%m%dT%H%M%SZ)" '
     { split($5, path, "/"); name = path[1]; gsub(/[,.]/, "", $2) }
     NF != 5 || name !~ /^[0-9]+T[0-9]+Z$/ { next }
     !seen[name]++ { names[++count] = name }
@@ -31,9 +31,8 @@ expired_names() {
 # Usage: expire_backups PLACE DAYS
 expire_backups() {
   listing=$(transfer --list-only -r "$1/")
-  cutoff=$(date -u -d "$2 days ago" +%Y%m%dT%H%M%SZ)
   mkdir -p backups/.empty
-  for name in $(echo "$listing" | expired_names "$cutoff"); do
+  for name in $(echo "$listing" | expired_names "$2"); do
     transfer -r --delete --include "/$name/***" --exclude '*' backups/.empty/ "$1/"
   done
 }

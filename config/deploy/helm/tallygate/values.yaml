@@ -22,7 +22,7 @@ stopOldPods: false
 config:
   endpoints: []
   routes: {}
-  # Encrypts payloads. Make the key with "openssl rand -base64 32", and keep a copy outside the cluster.
+  # Required for a new installation. Make the key with "openssl rand -base64 32", and keep a copy outside the cluster.
   # privacy:
   #   keys: [{ id: first, key: "${file:/run/secrets/tallygate/payload-key}" }]
 

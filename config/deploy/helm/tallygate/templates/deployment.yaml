@@ -123,7 +123,7 @@ spec:
           secret: { secretName: {{ .Values.callbacks.tlsSecretName }}, defaultMode: 0440 }
         {{- end }}
         # Disposable: durable state is in the database.
-        {{- /* The audit heads are lost with it, unless privacy.audit-heads names another volume. In maintenance it holds a backup. */}}
+        {{- /* The audit heads are also logged. In maintenance it holds a backup. */}}
         - name: data
           emptyDir: {{ if .Values.maintenance }}{}{{ else }}{ sizeLimit: 512Mi }{{ end }}
         - name: tmp

@@ -23,7 +23,7 @@
 <div class="frame">
 <header class="bar">
 <a class="mark" href="/"><svg viewBox="0 0 20 20" aria-hidden="true"><path d="M4 4v12M8 4v12M12 4v12M16 4v12M2 14 18 6"/></svg>Tallygate</a>
-<form class="seek" action="/payments" method="get" role="search">
+<form method="post" action="/payments" class="seek" role="search">@template.formFields(context)
 <label class="hidden" for="q">${context.text("layout.search")}</label>
 <input id="q" name="q" type="search" value="${search}" maxlength="300" autocomplete="off" spellcheck="false" placeholder="${context.text("payments.search")}"><kbd aria-hidden="true">/</kbd>
 </form>

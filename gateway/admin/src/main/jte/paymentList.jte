@@ -7,12 +7,13 @@
 @import tallygate.gateway.admin.web.LocalUrls
 @import tallygate.gateway.order.PaymentList
 @param PageContext context
+@param String text
 @param PaymentList.Found found
 @param TaskList.Filters filters
 @param boolean isFiltered
 @param Set<String> undone
 @param List<String> askable
-!{String text = filters.get("q"); boolean isTest = filters.get("test").equals("true"); var undated = filters.with("since", "").with("until", "");}
+!{boolean isTest = filters.get("test").equals("true"); var undated = filters.with("since", "").with("until", "");}
 @template.layout(context = context, title = context.text("ledger.payments"), search = text, content = @`
 <div class="lead"><div><h1>${context.text("ledger.payments")}</h1><p>${context.text("payments.lead")}</p></div></div>
 <nav class="views" aria-label="${context.text("common.status")}"><a href="${filters.with("state", "").address("/payments")}" aria-current="${filters.get("state").isEmpty() ? "page" : null}">${context.text("common.all")}</a>
@@ -20,14 +21,14 @@
 <nav class="views" aria-label="${context.text("common.time")}"><a href="${undated.with("range", "").address("/payments")}" aria-current="${undated.with("range", "").equals(filters) ? "page" : null}">${context.text("tasks.any-time")}</a>
 @for(String range : PaymentListPages.RANGES)<a href="${undated.with("range", range).address("/payments")}" aria-current="${undated.with("range", range).equals(filters) ? "page" : null}">${context.range(range)}</a>@endfor</nav>
 <section class="card" aria-label="${context.text("tasks.results")}">
-<form class="filter" method="get" action="/payments"><input type="hidden" name="q" value="${text}"><input type="hidden" name="state" value="${filters.get("state")}"><input type="hidden" name="range" value="${filters.get("range")}">
+<form class="filter" method="get" action="/payments"><input type="hidden" name="q" value="${filters.get("q")}"><input type="hidden" name="state" value="${filters.get("state")}"><input type="hidden" name="range" value="${filters.get("range")}">
 <label><span>${context.text("ledger.from")}</span><input type="date" name="since" value="${filters.get("since")}"></label>
 <label><span>${context.text("ledger.through")}</span><input type="date" name="until" value="${filters.get("until")}"></label>
 <label><span>${context.text("ledger.delivery")}</span><select name="delivery"><option value="">${context.text("common.all")}</option>@for(String code : PaymentListPages.DELIVERIES)<option value="${code}" selected="${code.equals(filters.get("delivery"))}">${code.equals("none") ? context.text("payments.no-route") : context.label("ledger-delivery", code)}</option>@endfor</select></label>
 <label><span>${context.text("order.environment")}</span><select name="test"><option value="false">${context.text("ledger.live")}</option><option value="true" selected="${isTest}">${context.text("ledger.test")}</option></select></label>
 <button class="main">${context.text("common.apply")}</button>
 </form>
-@if(found.lines().isEmpty())<div class="void"><h2>${context.text(found.next().isPresent() ? "tasks.no-matches-so-far" : text.isEmpty() && !isFiltered ? "payments.empty" : "payments.no-match")}</h2>@if(found.next().isPresent())<p>${context.text("payments.older-remain")}</p>@endif<p>${context.text(text.isEmpty() ? "payments.empty-hint" : "payments.no-match-hint")}</p>@if(!text.isEmpty())<p><a href="/tasks?q=${LocalUrls.encode(text)}">${context.text("payments.search-deliveries")}</a></p>@endif
+@if(found.lines().isEmpty())<div class="void"><h2>${context.text(found.next().isPresent() ? "tasks.no-matches-so-far" : text.isEmpty() && !isFiltered ? "payments.empty" : "payments.no-match")}</h2>@if(found.next().isPresent())<p>${context.text("payments.older-remain")}</p>@endif<p>${context.text(text.isEmpty() ? "payments.empty-hint" : "payments.no-match-hint")}</p>@if(!text.isEmpty() && !text.contains("@"))<p><a href="/tasks?q=${LocalUrls.encode(text)}">${context.text("payments.search-deliveries")}</a></p>@endif
 @template.askProvider(context, text, askable)</div>
 @else
 @if(found.lines().stream().noneMatch(line -> line.order().equals(text)))@template.askProvider(context, text, askable)@endif

@@ -1,5 +1,6 @@
 package tallygate.config;
 
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import tallygate.config.key.Group;
@@ -17,6 +18,7 @@ import tallygate.config.value.UnfitException;
  * @param secret signs messages, if the service supports it
  * @param from the email sender
  * @param to the email recipients
+ * @param tls for a mail server without a password
  * @param mention whom a chat bot mentions in a critical message
  */
 public record AlertChannelConfig(
@@ -27,6 +29,7 @@ public record AlertChannelConfig(
         Severity severity,
         Optional<String> from,
         List<String> to,
+        MailTls tls,
         List<Mention> mention) {
     /** The type of service. */
     public enum Kind {
@@ -45,6 +48,13 @@ public record AlertChannelConfig(
         CRITICAL
     }
 
+    /** What a connection to a mail server without a password needs. */
+    public enum MailTls {
+        VERIFIED,
+        /** Accepts any certificate, or plain text. */
+        OPTIONAL
+    }
+
     private static final Key<String> NAME = Key.of("alert-channel.name", Kinds.name());
     private static final Key<Kind> KIND = Key.of("alert-channel.kind", Kinds.choice(Kind.class));
     private static final Key<Secret> URL =
@@ -55,11 +65,12 @@ public record AlertChannelConfig(
     private static final Key<String> FROM = Key.optional("alert-channel.from", Kinds.line(200));
     private static final Key<List<String>> TO = Key.optional("alert-channel.to", Kinds.list(Kinds.line(200), 1, 50));
 
+    private static final Key<MailTls> TLS = Key.optional("alert-channel.tls", Kinds.choice(MailTls.class));
     private static final Key<List<String>> MENTION =
             Key.optional("alert-channel.mention", Kinds.oneOrMore(Kinds.line(64), 20));
 
     static final Group GROUP = Group.of(
-            "alerts.channels[]", "alert-channel.section", NAME, KIND, URL, SECRET, SEVERITY, FROM, TO, MENTION);
+            "alerts.channels[]", "alert-channel.section", NAME, KIND, URL, SECRET, SEVERITY, FROM, TO, TLS, MENTION);
 
     public AlertChannelConfig {
         to = List.copyOf(to);
@@ -88,17 +99,19 @@ public record AlertChannelConfig(
         Severity severity = section.value(SEVERITY);
         Optional<String> from = section.optional(FROM);
         List<String> to = section.optional(TO).orElse(List.of());
+        MailTls tls = section.optional(TLS).orElse(MailTls.OPTIONAL);
+        url.ifPresent(given -> NetworkTrust.checkMail(section, URI.create(given.reveal())));
         List<String> people = section.optional(MENTION).orElse(List.of());
         kind.ifPresent(service -> warnAboutUnusableKeys(section, service, secret));
         return section.make(
-                () -> name.flatMap(n -> kind.flatMap(k -> url.map(
-                        u -> new AlertChannelConfig(n, k, u, secret, severity, from, to, Mention.parse(k, people))))),
+                () -> name.flatMap(n -> kind.flatMap(k -> url.map(u ->
+                        new AlertChannelConfig(n, k, u, secret, severity, from, to, tls, Mention.parse(k, people))))),
                 Optional::empty);
     }
 
     private static void warnAboutUnusableKeys(Section section, Kind kind, Optional<Secret> secret) {
         if (kind != Kind.EMAIL) {
-            section.warnUnused("unless kind is email", "from", "to");
+            section.warnUnused("unless kind is email", "from", "to", "tls");
         }
         if (kind == Kind.EMAIL || kind == Kind.SLACK || kind == Kind.WECOM) {
             section.warnUnused("unless kind is webhook, dingtalk or feishu", "secret");

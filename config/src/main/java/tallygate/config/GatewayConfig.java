@@ -154,9 +154,14 @@ public record GatewayConfig(
 
     static GatewayConfig from(Section section) {
         ServerConfig server = section.one("server", ServerConfig::from);
-        DatabaseConfig database = section.one("database", DatabaseConfig::from);
+        Section databaseKeys = section.one("database", keys -> keys);
+        DatabaseConfig database = DatabaseConfig.from(databaseKeys);
         Path dataDir = section.value(DATA_DIR);
         Mode mode = section.optional(MODE, () -> database.isEmbedded() ? Mode.DEVELOPMENT : Mode.PRODUCTION);
+        section.reading().setProduction(mode == Mode.PRODUCTION);
+        if (database.location() instanceof DatabaseConfig.Location.External external) {
+            NetworkTrust.checkDatabase(databaseKeys, external.url());
+        }
         List<EndpointConfig> endpoints = section.list("endpoints", endpoint -> EndpointConfig.from(endpoint, mode));
         SagasConfig sagas = section.one("sagas", SagasConfig::from);
         Map<String, RouteConfig> routes = section.map("routes", (name, route) -> RouteConfig.from(name, route, sagas));

@@ -53,12 +53,17 @@ public record HandlerDatabaseConfig(
         return new Secret(text);
     }
 
+    private static Optional<Secret> withTrustChecked(Section section, Optional<Secret> url) {
+        url.ifPresent(given -> NetworkTrust.checkDatabase(section, given.reveal()));
+        return url;
+    }
+
     static HandlerDatabaseConfig from(Section section) {
         if (!section.isWritten("url") && (section.isWritten("username") || section.isWritten("password"))) {
             section.problem("url", "is missing; it is required with username or password");
         }
         return new HandlerDatabaseConfig(
-                section.optional(URL),
+                withTrustChecked(section, section.optional(URL)),
                 section.optional(USERNAME),
                 section.optional(PASSWORD),
                 section.value(POOL_SIZE));
@@ -66,7 +71,7 @@ public record HandlerDatabaseConfig(
 
     static Optional<HandlerDatabaseConfig> ofProbe(Section section) {
         var config = new HandlerDatabaseConfig(
-                section.required(PROBE_URL),
+                withTrustChecked(section, section.required(PROBE_URL)),
                 section.optional(USERNAME),
                 section.optional(PASSWORD),
                 section.value(PROBE_POOL_SIZE));

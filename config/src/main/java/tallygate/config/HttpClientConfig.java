@@ -51,6 +51,10 @@ public record HttpClientConfig(Map<String, Secret> headers, Optional<Secret> pro
         headers = Collections.unmodifiableMap(new TreeMap<>(headers));
     }
 
+    boolean authenticates() {
+        return tls.certificate().isPresent() || headers.keySet().stream().anyMatch("Authorization"::equalsIgnoreCase);
+    }
+
     static HttpClientConfig from(Section section, Optional<URI> url) {
         Map<String, Secret> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         section.optional(HEADERS).ifPresent(headers::putAll);

@@ -146,12 +146,15 @@ public record HttpHandlerConfig(
         boolean hasProfileTimeout = format == Format.ORIGINAL && !section.isWritten("timeout");
         Duration timeout = hasProfileTimeout ? section.value(TIMEOUT, "30s") : section.value(TIMEOUT);
         Duration connectTimeout = section.optional(CONNECT_TIMEOUT, () -> shorter(DEFAULT_CONNECT_TIMEOUT, timeout));
-        List<Secret> secrets = section.optional(SECRET).orElse(List.of());
+        List<Secret> secrets = WebhookSecret.read(section, SECRET);
         SuccessConfig success = section.one("success-when", SuccessConfig::from);
         StatusSet alreadyDone = section.value(ALREADY_DONE);
         StatusSet permanent = section.value(PERMANENT);
         StatusSet retry = section.value(RETRY);
         HttpClientConfig client = HttpClientConfig.from(section, url);
+        if (format == Format.ENVELOPE) {
+            NetworkTrust.checkCalls(section, url, client);
+        }
         ResignConfig resign = ResignConfig.from(section);
         Optional<String> body = section.optional(BODY);
         warn(section, format);
@@ -174,9 +177,6 @@ public record HttpHandlerConfig(
     }
 
     private static void warn(Section section, Format format) {
-        if (format == Format.ENVELOPE && !section.isWritten("secret")) {
-            section.warning("secret", "is not set: deliveries are unsigned, so the receiver cannot verify them");
-        }
         if (format == Format.ENVELOPE && section.isWritten("signing-key")) {
             section.warning("signing-key", "has no effect without format: original; envelopes are signed with secret");
         }

@@ -75,18 +75,18 @@ public record ParticipantConfig(
         Kind kind = section.value(KIND);
         Optional<URI> url = section.optional(URL);
         Duration connect = section.value(CONNECT_TIMEOUT);
-        List<Secret> secrets = section.optional(SECRET).orElse(List.of());
+        List<Secret> secrets = WebhookSecret.read(section, SECRET);
         if (kind == Kind.HTTP && url.isEmpty() && !section.isWritten("url")) {
             section.problem("url", "is missing; an http participant needs its base address");
-        }
-        if (kind == Kind.HTTP && !section.isWritten("secret")) {
-            section.warning("secret", "is not set: calls are unsigned, so the participant cannot verify them");
         }
         Duration confirmWait = section.value(ParticipantQueueConfig.CONFIRM_WAIT);
         Duration resultWithin = section.value(ParticipantQueueConfig.RESULT_WITHIN);
         Optional<ParticipantQueueConfig> queue = ParticipantQueueConfig.from(section, confirmWait, resultWithin);
         Optional<KafkaHandlerConfig> kafka = readKafka(section, confirmWait, resultWithin);
         HttpClientConfig client = HttpClientConfig.from(section, url);
+        if (kind == Kind.HTTP) {
+            NetworkTrust.checkCalls(section, url, client);
+        }
         Optional<SuccessConfig> success = section.optional(
                         "success-when", below -> Optional.of(SuccessConfig.from(below)))
                 .filter(SuccessConfig::isExplicit);

@@ -71,11 +71,12 @@ public record ProbeConfig(
         Optional<URI> url = section.required(URL);
         Duration after = section.value(AFTER);
         Duration timeout = section.value(TIMEOUT);
-        List<Secret> secrets = section.optional(SECRET).orElse(List.of());
+        List<Secret> secrets = WebhookSecret.read(section, SECRET);
         int batch = section.value(BATCH);
         int queriesMax = section.value(QUERIES_MAX);
         WhenMissing whenMissing = section.value(WHEN_MISSING);
         HttpClientConfig client = HttpClientConfig.from(section, url);
+        NetworkTrust.checkCalls(section, url, client);
         return url.map(to -> new ProbeConfig(to, after, timeout, secrets, batch, queriesMax, whenMissing, client));
     }
 }

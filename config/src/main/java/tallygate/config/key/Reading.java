@@ -12,9 +12,19 @@ public final class Reading {
     private final Problems warnings = new Problems();
     private final List<Setting> settings = new ArrayList<>();
     private final Set<Key<?>> asked = new LinkedHashSet<>();
+    private boolean isProduction;
 
     public Reading(Problems problems) {
         this.problems = problems;
+    }
+
+    /** Applies to the sections that are read from now on. */
+    public void setProduction(boolean isProduction) {
+        this.isProduction = isProduction;
+    }
+
+    public boolean isProduction() {
+        return isProduction;
     }
 
     public Problems problems() {

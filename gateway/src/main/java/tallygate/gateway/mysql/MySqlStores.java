@@ -51,6 +51,15 @@ public class MySqlStores extends AdminStores {
         return pool.read("plans", PlanChecks::plans);
     }
 
+    /** Compose's backup service renews this duty whenever it has saved all data. Other installations lack it. */
+    public boolean isBackupOverdue() {
+        return pool.read(
+                "backup",
+                session -> session.prepare(
+                                "SELECT 1 FROM duty WHERE name = 'backup' AND lease_until < UTC_TIMESTAMP(3)")
+                        .exists());
+    }
+
     /** The checks plus usage data, for the go-live checklist. */
     public Evidence evidence(InstantSource clock) {
         return pool.read("evidence", session -> new EvidenceQueries(session).run(clock));

@@ -9,7 +9,6 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -137,11 +136,8 @@ class AgedInstallationIT {
     }
 
     private static void openEveryConsolePage(RunningGateway gateway) throws Exception {
-        await().atMost(PATIENCE).until(() -> gateway.wholeLog().contains("one-time password"));
-        Matcher oneTime = Pattern.compile("one-time password (\\S+)").matcher(gateway.wholeLog());
-        assertThat(oneTime.find()).isTrue();
         try (var console = new ConsoleClient(gateway)) {
-            console.signIn(oneTime.group(1), "an aged installation's password");
+            console.signIn(gateway.awaitFirstPassword(), "an aged installation's password");
             assertThat(console.everyPage()).containsKeys("/tasks", "/tasks?status=failed", "/sagas", "/statements");
             assertThat(console.serverErrors()).isEmpty();
         }

@@ -114,7 +114,7 @@ class ImageIT {
     void itServesWhatInitWroteAndDrainsAsAnotherUser() throws Exception {
         String config = volume("config", "/etc/tallygate");
         Path file = folder.resolve("config/tallygate.yaml");
-        output(image.sh(INIT + " --production --set secrets=" + Sender.SECRET, config));
+        output(image.sh(INIT + " --production --alerts none --set secrets=" + Sender.SECRET, config));
         assertThat(file).content().contains("\"0.0.0.0:8080\"", "\"0.0.0.0:8081\"", "data-dir: \"/data\"");
         var database = TestDatabases.embedded().settings();
         String management = "127.0.0.1:" + TestPorts.next();
@@ -128,7 +128,7 @@ class ImageIT {
         };
 
         try (var container = Container.start(image.defaultCommand(options))) {
-            container.awaitOutput("one-time password");
+            container.awaitOutput("one-time password in /data/admin-password");
             assertThat(Path.of("/proc/" + container.java().pid() + "/status"))
                     .content()
                     .containsPattern("Uid:\\s10001\\s10001\\s10001\\s10001")

@@ -134,6 +134,7 @@ class MoveInIT {
                 DOMAIN=pay.example SHOP_URL=http://127.0.0.1:9/hook WECHAT_API_KEY=0123456789abcdef0123456789abcdef
                 PAYPAL_WEBHOOK_ID=WH1 PAYPAL_CLIENT_ID=id PAYPAL_CLIENT_SECRET=secret0123456789
                 mkdir -m 700 secrets
+                echo http://127.0.0.1:9/alerts > secrets/alert-url
                 """
                 + Manual.block("move-in.md", "bash", "--provider " + provider)
                         .replace("--set client-id", "--set api-url=http://127.0.0.1:9 --set client-id")
@@ -189,6 +190,7 @@ class MoveInIT {
                         Map.entry(
                                 "TARGET", Repository.distribution().getParent().toString()),
                         Map.entry("DOMAIN", "pay.example"),
+                        Map.entry("ALERT_URL", url + "/alerts"),
                         Map.entry("SHOP_URL", url + "/hook"),
                         Map.entry("STRIPE_SECRET", SECRET),
                         Map.entry("STRIPE_API_KEY", "rk_live_0123456789"),

@@ -10,6 +10,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -124,6 +125,14 @@ public final class RunningGateway implements AutoCloseable {
             data-dir: %s
             """.formatted(callbacks, management, folder.resolve("data"));
         Files.writeString(config(), server + rest);
+    }
+
+    /** The first user is created after the gateway reports ready. */
+    public String awaitFirstPassword() throws IOException {
+        await().atMost(READY_MAX).until(() -> wholeLog().contains("admin-password"));
+        Path file = folder.resolve("data/admin-password");
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        return Files.readString(file).strip();
     }
 
     public Path config() {

@@ -20,8 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -260,12 +258,9 @@ class SecretsIT {
             provoke(gateway);
             await().atMost(SOON)
                     .until(() -> !robots.calls().isEmpty() && !collector.spans().isEmpty());
-            // The first user is created after the gateway reports ready.
-            await().atMost(SOON).until(() -> gateway.wholeLog().contains("(shown only now)"));
-            Matcher oneTime = Pattern.compile("one-time password (\\S+)").matcher(gateway.wholeLog());
-            assertThat(oneTime.find()).isTrue();
-            canaries.add("first-password", oneTime.group(1));
-            canaries.add("session", console.signIn(oneTime.group(1), secret("own-phrase")));
+            String oneTime = gateway.awaitFirstPassword();
+            canaries.add("first-password", oneTime);
+            canaries.add("session", console.signIn(oneTime, secret("own-phrase")));
             canaries.add("management-token", gateway.token());
             console.everyPage().forEach((path, page) -> canaries.search("page " + path, page));
             searchCalls(gateway);
@@ -279,10 +274,9 @@ class SecretsIT {
             }
             assertThat(gateway.stop()).isIn(0, 143);
             assertThat(gateway.wholeLog()).as("development mode").contains("webhook stored", "webhook rejected");
-            // the first password is told there, once, to whoever started it
-            canaries.search("log", Files.readAllBytes(folder.resolve("out.txt")), "first-password");
+            canaries.search("log", Files.readAllBytes(folder.resolve("out.txt")));
             canaries.search("log", Files.readAllBytes(folder.resolve("log.txt")));
-            canaries.searchFolder(folder.resolve("data"), "management-token");
+            canaries.searchFolder(folder.resolve("data"), "management-token", "first-password");
         }
         assertThat(canaries.found()).isEmpty();
         assertThat(canaries.searched().keySet())

@@ -64,7 +64,7 @@ class ComposeTrialTest {
                 .filteredOn(mount -> mount.path("type").asText().equals("bind"))
                 .allSatisfy(mount ->
                         assertThat(Path.of(mount.path("source").asText())).isDirectory())
-                .filteredOn(mount -> !mount.path("source").asText().endsWith("secrets/ext"))
+                .filteredOn(mount -> !mount.path("source").asText().matches(".*/(secrets/ext|backups)"))
                 .isNotEmpty()
                 .allSatisfy(mount ->
                         assertThat(Path.of(mount.path("source").asText())).isNotEmptyDirectory());
@@ -77,6 +77,20 @@ class ComposeTrialTest {
         }
         assertThat(Files.getPosixFilePermissions(folder.resolve("secrets")))
                 .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+    }
+
+    @Test
+    void aNewTrialHasAPayloadKeyThatNeitherAnUpdateNorProductionGets() throws IOException {
+        String keys = "/services/gateway-1/environment/TALLYGATE__PRIVACY__KEYS";
+        assertThat(output("sh", "setup.sh")).contains("Back up secrets/gateway/payload-key");
+        assertThat(project().at(keys).asText()).contains("{file:/run/secrets/payload-key}");
+
+        Files.writeString(folder.resolve(".env"), "TALLYGATE_CONFIG_FOLDER=./secrets/live\n");
+        assertThat(project().at(keys).isMissingNode()).isTrue();
+
+        output("sh", "-c", "rm .env secrets/gateway/payload-key secrets/gateway/privacy.env && sh setup.sh");
+        assertThat(project().at(keys).isMissingNode()).isTrue();
+        assertThat(folder.resolve("secrets/gateway/payload-key")).doesNotExist();
     }
 
     @Test

@@ -36,10 +36,11 @@ class HelmChartTest {
     private static final String LEAST = """
         database: { url: "jdbc:mysql://db:3306/tallygate" }
         config:
+          privacy: { keys: [] }
           endpoints:
             - { name: shop, provider: stripe, secrets: ["${file:/run/secrets/tallygate/stripe}"], route: orders }
           routes:
-            orders: { handler: { kind: http, url: "http://orders.internal/events" } }
+            orders: { handler: { kind: http, url: "http://orders.internal/events", secret: none } }
         """;
 
     private static final String EVERYTHING = LEAST + """
@@ -104,6 +105,13 @@ class HelmChartTest {
             objects.put(object.get("kind") + "/" + Deployment.at(object, "metadata", "name"), object);
         }
         return objects;
+    }
+
+    @Test
+    void aNewInstallationMustNameAPayloadKeyWhichTheChartNeverMakes() {
+        assertThatThrownBy(() -> rendered(LEAST.replace("privacy: { keys: [] }", "")))
+                .hasMessageContaining("openssl rand -base64 32");
+        assertThat(everything.keySet()).noneMatch(name -> name.startsWith("Secret/"));
     }
 
     private static void judge(Map<String, Object> object) throws IOException {
@@ -196,7 +204,7 @@ class HelmChartTest {
         return new ObjectMapper().valueToTree(objects.get("Deployment/pay-tallygate"));
     }
 
-    /** The file holds what the chart of 0.10.0 rendered. Change it only if every installation is meant to change. */
+    /** Change the file only if every installation is meant to change. */
     @Test
     void existingValuesRenderAsBefore() {
         Object chart = Deployment.yaml(Deployment.text("helm/tallygate/Chart.yaml"));
@@ -440,6 +448,7 @@ class HelmChartTest {
             extraVolumes: [{ name: ca, configMap: { name: ca } }]
             extraVolumeMounts: [{ name: ca, mountPath: /etc/ca }]
             config:
+              privacy: { keys: [] }
               server:
                 callbacks: { proxy-protocol: off, limits: { idle-timeout: 620s } }
                 management: { approvals: off }

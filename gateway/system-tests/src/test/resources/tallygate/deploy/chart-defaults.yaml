@@ -66,10 +66,13 @@ data:
       secrets:
       - ${file:/run/secrets/tallygate/stripe}
     mode: production
+    privacy:
+      keys: []
     routes:
       orders:
         handler:
           kind: http
+          secret: none
           url: http://orders.internal/events
     server:
       callbacks:
@@ -147,7 +150,7 @@ spec:
         app.kubernetes.io/instance: pay
         app.kubernetes.io/name: tallygate
       annotations:
-        checksum/config: 5e9a176fa4528e43ee6e93a3446456ebfcd1d4409c5126b584019f62e97b4343
+        checksum/config: 0d94e9c08ed98ca60fe6d05e507410e955027aea17b4c9812404c82c110c6ce2
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false

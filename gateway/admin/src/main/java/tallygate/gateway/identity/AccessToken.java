@@ -1,9 +1,11 @@
 package tallygate.gateway.identity;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Metadata of an API token. Its value is shown once at creation and stored only as a digest.
@@ -35,5 +37,11 @@ public record AccessToken(
 
     public boolean isExpired(Instant now) {
         return expiresAt.filter(end -> !now.isBefore(end)).isPresent();
+    }
+
+    public static String names(List<AccessToken> tokens) {
+        return tokens.stream()
+                .map(token -> token.name() + " (" + token.id() + ")")
+                .collect(Collectors.joining(", "));
     }
 }

@@ -30,10 +30,10 @@ public interface TokenStore {
     List<AccessToken> noticed();
 
     /**
-     * @param withTokens also revokes the tokens that were made with it, even if it is revoked already
+     * @param withTokens whether to revoke the tokens that were made with it too; if given, it may be revoked already
      * @return empty if there is no such token, or if it is revoked already and its tokens are to stay
      */
-    Optional<GrantedAccess> revoke(long token, boolean withTokens, Actor actor);
+    Optional<GrantedAccess> revoke(long token, Optional<Boolean> withTokens, Actor actor);
 
     void used(long token);
 }

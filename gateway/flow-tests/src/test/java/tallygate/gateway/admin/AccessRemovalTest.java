@@ -321,7 +321,7 @@ class AccessRemovalTest {
                     () -> users.role(lin, Role.VIEWER, actor, ""),
                     () -> users.resetPassword(lin, "hash", false, actor),
                     () -> users.add(new IdentityStore.NewUser("spare", Role.ADMIN, "hash", true), actor),
-                    () -> tokens.revoke(script, false, actor),
+                    () -> tokens.revoke(script, Optional.empty(), actor),
                     () -> tokens.add(
                             new TokenStore.NewToken("spare", EnumSet.of(Permission.USERS), "digest", Optional.empty()),
                             actor));

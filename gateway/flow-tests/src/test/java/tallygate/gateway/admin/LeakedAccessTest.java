@@ -57,7 +57,7 @@ class LeakedAccessTest {
         Actor between = token(leaked, "between", Permission.USERS);
         Actor last = token(between, "last", Permission.USERS);
         token(last, "till", Permission.SHOP);
-        rig.stores().tokens().revoke(id("between"), false, last);
+        rig.stores().tokens().revoke(id("between"), Optional.of(false), last);
         add(user("boss"), "honest");
         add(user("lin"), "colleague");
         add(last, "eve");
@@ -101,17 +101,39 @@ class LeakedAccessTest {
     })
     void theConsoleDoesTheSame(boolean isReset, boolean withTokens, String named, String left) {
         assertThat(body(boss.get(isReset ? "/users" : "/tokens")))
-                .contains("name=\"withTokens\"", "Also revoke the " + (isReset ? 4 : 2) + " tokens made with it");
+                .contains("name=\"withTokens\" required", "The " + (isReset ? 4 : 2) + " tokens made with it");
 
-        String page = body(boss.post(path(isReset), withTokens ? Map.of("withTokens", "withTokens") : Map.of()));
+        String page = body(boss.post(path(isReset), Map.of("withTokens", Boolean.toString(withTokens))));
 
         assertThat(page.replaceAll(" \\(\\d+\\)", "")).contains(named, "eve, mallory.", "these users: mei.");
         assertThat(admitted()).isEqualTo(left);
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, last leaked of-boss sibling till", "false, last of-boss sibling till"})
+    void withoutAChoiceThePasswordOrTokenEndsAndTheAdminIsAsked(boolean isReset, String left) throws IOException {
+        User before = users.user("lin").orElseThrow();
+
+        var refusal = rig.api("POST", "/api/v1" + path(isReset), "{}");
+
+        assertThat(refusal.status()).isEqualTo(409);
+        assertThat(body(refusal)).contains("last (", "till (", "--keep-tokens").doesNotContain("Nothing was changed");
+        assertThat(admitted()).isEqualTo(left);
+        assertThat(users.user("lin").orElseThrow().mustChange()).isEqualTo(isReset);
+        assertThat(users.sessions(Optional.of(before.id())).isEmpty()).isEqualTo(isReset);
+        assertThat(names(post(path(isReset) + "?withTokens=false"), "validTokens"))
+                .endsWith("last till");
+    }
+
+    @Test
+    void shopTokensAloneNeedNoChoice() throws IOException {
+        assertThat(names(post("/tokens/" + id("last") + "/revoke"), "validTokens"))
+                .isEqualTo("till");
+    }
+
     @Test
     void theTokensOfARevokedTokenCanStillFollowIt() throws IOException {
-        post(path(false));
+        post(path(false) + "?withTokens=false");
         assertThat(rig.api("POST", "/api/v1" + path(false), "{}").status()).isEqualTo(409);
         assertThat(body(boss.get("/tokens"))).contains(path(false) + "?withTokens=true");
 
@@ -131,12 +153,12 @@ class LeakedAccessTest {
     void aDisabledUserIsNamedWhileTheirShopTokenIsValid() throws IOException {
         token(user("eve"), "spare", Permission.SHOP);
         post("/users/eve/disable");
-        assertThat(names(post(path(true)), "addedUsers")).isEqualTo("colleague eve mallory");
+        assertThat(names(post(path(true) + "?withTokens=false"), "addedUsers")).isEqualTo("colleague eve mallory");
 
         assertThat(names(post("/users/eve/reset?withTokens=true"), "revokedTokens"))
                 .isEqualTo("spare");
 
-        assertThat(names(post(path(true)), "addedUsers")).isEqualTo("colleague mallory");
+        assertThat(names(post(path(true) + "?withTokens=false"), "addedUsers")).isEqualTo("colleague mallory");
     }
 
     @ParameterizedTest

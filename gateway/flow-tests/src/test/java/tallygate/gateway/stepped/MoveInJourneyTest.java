@@ -198,6 +198,7 @@ class MoveInJourneyTest {
                     "--provider=stripe",
                     "--format=original",
                     "--production",
+                    "--alerts=none",
                     "--forward-to=" + hook,
                     "--public-url=https://pay.example",
                     "--set=api-url=" + stripe.url(),

@@ -66,6 +66,8 @@ public enum AlertKind {
     EVENT_QUARANTINED(IncidentKind.NONE, Runbook.WEBHOOKS, AlertProblem.PAYMENTS),
     PROVIDER_FAULT(IncidentKind.NONE, Runbook.WEBHOOKS, AlertProblem.PAYMENTS),
     PLAN_UNSAFE(IncidentKind.NONE, Runbook.DATABASE, AlertProblem.DATABASE),
+    /** After a start, the backup needs some minutes to catch up. */
+    BACKUP_STALE(IncidentKind.NONE, Runbook.DATABASE, AlertProblem.DATABASE, Duration.ofMinutes(15)),
     JOB_STALE(IncidentKind.NONE, Runbook.NODES, AlertProblem.NODE),
     CLOCK_SKEW(IncidentKind.NONE, Runbook.NODES, AlertProblem.NODE),
     CLOCK_STOPS_WORK(IncidentKind.NONE, Runbook.NODES, AlertProblem.NODE),

@@ -36,8 +36,10 @@ public final class MailAlertChannel implements AlertChannel {
     /**
      * @param server {@code smtp://user:password@host:587} (STARTTLS if offered, and required with a password) or
      *     {@code smtps://…:465}
+     * @param requiresTls with a valid certificate, even without a password
      */
-    public record Settings(String name, Alert.Severity minSeverity, URI server, String from, List<String> to) {
+    public record Settings(
+            String name, Alert.Severity minSeverity, URI server, String from, List<String> to, boolean requiresTls) {
         public Settings {
             to = List.copyOf(to);
         }
@@ -142,21 +144,21 @@ public final class MailAlertChannel implements AlertChannel {
         properties.setProperty(prefix + "sendpartial", "true");
         properties.setProperty(prefix + "ssl.checkserveridentity", "true");
         String login = server.group("login");
-        if (login == null) {
-            if (!settings.isTls()) {
+        if (!settings.isTls()) {
+            properties.setProperty(prefix + "starttls.enable", "true");
+            if (login != null || settings.requiresTls()) {
+                properties.setProperty(prefix + "starttls.required", "true");
+            } else {
                 // Opportunistic TLS (RFC 7435): the alternative is plain text, so a relay's self-signed
                 // certificate must not stop alerts.
-                properties.setProperty(prefix + "starttls.enable", "true");
                 properties.setProperty(prefix + "ssl.trust", "*");
                 properties.setProperty(prefix + "ssl.checkserveridentity", "false");
             }
+        }
+        if (login == null) {
             return Session.getInstance(properties);
         }
         properties.setProperty(prefix + "auth", "true");
-        if (!settings.isTls()) {
-            properties.setProperty(prefix + "starttls.required", "true");
-            properties.setProperty(prefix + "starttls.enable", "true");
-        }
         String[] parts = login.split(":", 2);
         var credentials = new PasswordAuthentication(parts[0], parts.length > 1 ? parts[1] : "");
         return Session.getInstance(properties, new Authenticator() {

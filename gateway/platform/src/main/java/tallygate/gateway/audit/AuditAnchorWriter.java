@@ -17,7 +17,7 @@ import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 
 /**
- * Appends the audit chain's latest digest to a file every hour and syncs it, so that later tampering with the database
+ * Appends the audit chain's latest digest to a file and to the log every hour, so that later tampering with the database
  * is detectable.
  */
 public final class AuditAnchorWriter {
@@ -29,6 +29,7 @@ public final class AuditAnchorWriter {
     private final Clock clock;
     private final Alerts alerts;
     private Instant last = Instant.EPOCH;
+    private Instant lastLogged = Instant.EPOCH;
 
     public AuditAnchorWriter(AuditChainStore chain, Path file, Clock clock, Alerts alerts) {
         this.chain = chain;
@@ -46,6 +47,13 @@ public final class AuditAnchorWriter {
         Optional<AuditChainStore.Head> head = chain.head();
         if (head.isEmpty()) {
             return;
+        }
+        if (!now.isBefore(lastLogged.plus(EVERY))) {
+            lastLogged = now;
+            log.info(
+                    "event=AUDIT_HEAD chainSeq={} rowHash={}",
+                    head.get().chainSeq(),
+                    head.get().rowHash());
         }
         try {
             append(line(now, head.get()));

@@ -199,7 +199,8 @@ class AlertChannelsTest {
                     Alert.Severity.NOTICE,
                     URI.create("smtps://user:p%40ss@127.0.0.1:" + mailServer.getLocalPort()),
                     "a@b.example",
-                    List.of("c@d.example"));
+                    List.of("c@d.example"),
+                    false);
 
             new MailAlertChannel(
                             terms,
@@ -273,7 +274,12 @@ class AlertChannelsTest {
     void mailReachesItsReaders() throws Exception {
         URI mailServer = URI.create("smtp://127.0.0.1:" + MAIL.getSmtp().getPort());
         var terms = new MailAlertChannel.Settings(
-                "mail", Alert.Severity.NOTICE, mailServer, "tallygate@shop.example", List.of("ops@shop.example"));
+                "mail",
+                Alert.Severity.NOTICE,
+                mailServer,
+                "tallygate@shop.example",
+                List.of("ops@shop.example"),
+                false);
         var channel = new MailAlertChannel(
                 terms,
                 new AlertText("node-1", Optional.empty(), Language.CHINESE, ZoneOffset.UTC),
@@ -290,7 +296,7 @@ class AlertChannelsTest {
         URI mailServer =
                 URI.create("smtp://user:s3cret@127.0.0.1:" + MAIL.getSmtp().getPort());
         var terms = new MailAlertChannel.Settings(
-                "mail", Alert.Severity.NOTICE, mailServer, "a@b.example", List.of("c@d.example"));
+                "mail", Alert.Severity.NOTICE, mailServer, "a@b.example", List.of("c@d.example"), false);
         var sent = new MailAlertChannel(
                         terms,
                         new AlertText("n", Optional.empty(), Language.ENGLISH, ZoneOffset.UTC),
@@ -348,13 +354,15 @@ class AlertChannelsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "8BITMIME, '', 1, true",
-        "STARTTLS, '', 2, true",
-        "STARTTLS, user:password@, 1, false",
-        "8BITMIME, user:password@, 1, false"
+        "8BITMIME, '', false, 1, true",
+        "STARTTLS, '', false, 2, true",
+        "8BITMIME, '', true, 1, false",
+        "STARTTLS, '', true, 1, false",
+        "STARTTLS, user:password@, false, 1, false",
+        "8BITMIME, user:password@, false, 1, false"
     })
-    void mailReachesTheRemainingRecipientsAndGoesInPlainTextOnlyWithoutAPassword(
-            String capability, String login, int sessions, boolean isSent) throws Exception {
+    void mailReachesTheRemainingRecipientsAndGoesInPlainTextOnlyWhereTlsIsOptional(
+            String capability, String login, boolean requiresTls, int sessions, boolean isSent) throws Exception {
         try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<List<String>> session = threads.submit(() -> {
@@ -369,7 +377,8 @@ class AlertChannelsTest {
                     Alert.Severity.NOTICE,
                     URI.create("smtp://" + login + "127.0.0.1:" + socket.getLocalPort()),
                     "gateway@shop.example",
-                    List.of("former@shop.example", "oncall@shop.example"));
+                    List.of("former@shop.example", "oncall@shop.example"),
+                    requiresTls);
 
             var result = new MailAlertChannel(
                             terms,

@@ -38,7 +38,12 @@ public final class AlertChannelFactory {
         URI url = URI.create(channel.url().reveal());
         if (channel.kind() == AlertChannelConfig.Kind.EMAIL) {
             var channelSettings = new MailAlertChannel.Settings(
-                    channel.name(), minSeverity, url, channel.from().orElseThrow(), channel.to());
+                    channel.name(),
+                    minSeverity,
+                    url,
+                    channel.from().orElseThrow(),
+                    channel.to(),
+                    channel.tls() == AlertChannelConfig.MailTls.VERIFIED);
             return new MailAlertChannel(channelSettings, text, clock);
         }
         String secret = channel.secret().map(Secret::reveal).orElse("");

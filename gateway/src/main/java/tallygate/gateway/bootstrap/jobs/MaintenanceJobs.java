@@ -1,6 +1,7 @@
 package tallygate.gateway.bootstrap.jobs;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -12,6 +13,8 @@ import tallygate.config.HttpHandlerConfig;
 import tallygate.config.LocalHandlerConfig;
 import tallygate.config.RouteConfig;
 import tallygate.config.SagaConfig;
+import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.OutageRules;
 import tallygate.gateway.audit.AuditAnchorWriter;
 import tallygate.gateway.audit.AuditChainStore;
@@ -224,6 +227,21 @@ public final class MaintenanceJobs implements AutoCloseable {
                 () -> keys.reencrypt(config.get().retention()));
         jobs.schedule(
                 "query-plans", POLL_INTERVAL, new QueryPlanJob(stores::plans, runtime.alerts(), runtime.nanos())::run);
+        jobs.schedule("backup-age", Duration.ofMinutes(5), this::checkBackupAge);
+    }
+
+    private void checkBackupAge() {
+        if (stores.isBackupOverdue()) {
+            runtime.alerts()
+                    .raise(new Alert(
+                            AlertKind.BACKUP_STALE,
+                            "backup",
+                            Alert.Severity.WARNING,
+                            "The automatic backup has not succeeded for over an hour",
+                            Map.of()));
+        } else {
+            runtime.alerts().resolve(AlertKind.BACKUP_STALE, "backup");
+        }
     }
 
     private void startReconciliationJobs(BooleanSupplier isLoadingHistory) {

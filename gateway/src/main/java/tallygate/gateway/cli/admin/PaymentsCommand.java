@@ -46,7 +46,8 @@ public final class PaymentsCommand {
                     Optional<String> text,
             @Option(names = "--test", descriptionKey = "ledger-test") boolean isTest,
             @Option(names = "--after", paramLabel = "CURSOR") Optional<String> after) {
-        String path = AdminApiMixin.path("/api/v1/payments", Map.of("q", text, "after", after));
+        String path = AdminApiMixin.path(
+                text.isPresent() ? "/api/v1/payments/search" : "/api/v1/payments", Map.of("after", after));
         Table table = new Table()
                 .column("at", payment -> payment.path("occurredAt").asText())
                 .column("bizId", payment -> payment.path("orderId").asText())
@@ -55,6 +56,7 @@ public final class PaymentsCommand {
         return new TestFallback(gateway, isTest)
                 .print(
                         path,
+                        text,
                         page -> page.path("items").isEmpty() && !page.hasNonNull("next") && text.isPresent()
                                 ? message("ledger.nothing-found")
                                 : table.page(page));

@@ -21,11 +21,17 @@ final class TestFallback {
     }
 
     int print(String path, Function<JsonNode, String> text) {
+        return print(path, Optional.empty(), text);
+    }
+
+    /** @param search goes into the body, since it may be an e-mail address */
+    int print(String path, Optional<String> search, Function<JsonNode, String> text) {
         boolean isAsked = isTest;
         return gateway.run(
                 api -> {
                     isTest = isAsked || (!api.isJson() && hasNone(api, false) && !hasNone(api, true));
-                    return api.get(AdminApiMixin.path(path, Map.of("test", Optional.of(isTest))));
+                    String target = AdminApiMixin.path(path, Map.of("test", Optional.of(isTest)));
+                    return search.isPresent() ? api.post(target, Map.of("q", search.get())) : api.get(target);
                 },
                 body -> (isTest && !isAsked ? message("ledger.test-only") + "\n" : "") + text.apply(body));
     }

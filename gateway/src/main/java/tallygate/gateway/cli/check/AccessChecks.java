@@ -1,8 +1,8 @@
 package tallygate.gateway.cli.check;
 
 import java.util.List;
-import tallygate.gateway.admin.console.view.TokenWording;
 import tallygate.gateway.cli.check.Checkpoint.BilingualText;
+import tallygate.gateway.identity.AccessToken;
 import tallygate.gateway.identity.TokenOwnership;
 import tallygate.gateway.identity.User;
 
@@ -15,7 +15,7 @@ final class AccessChecks {
         BilingualText point = BilingualText.of("checklist.tokens.title");
         List<BilingualText> found = users.stream()
                 .<BilingualText>mapMulti((user, next) -> {
-                    String names = TokenWording.names(
+                    String names = AccessToken.names(
                             ownership.exceeding(user.name(), user.permissions()).all());
                     if (!names.isEmpty()) {
                         next.accept(BilingualText.of("checklist.tokens.of-user", user.name(), names));

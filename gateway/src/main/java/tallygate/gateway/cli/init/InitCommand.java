@@ -61,7 +61,8 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
         DINGTALK,
         FEISHU,
         WECOM,
-        WEBHOOK
+        WEBHOOK,
+        NONE
     }
 
     @Option(names = "--provider", required = true, paramLabel = "PROVIDER")
@@ -215,7 +216,8 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
         return new Installation(
                 isProduction,
                 dataDir.map(Path::toAbsolutePath).orElse(usualDataDir),
-                alerts.map(kind -> kind.name().toLowerCase(Locale.ROOT)),
+                alerts.filter(kind -> kind != AlertKind.NONE)
+                        .map(kind -> kind.name().toLowerCase(Locale.ROOT)),
                 approvals.equals(Optional.of(Approvals.REQUIRED)),
                 publicUrl.map(url -> PublicUrl.withoutUser(url.toString())),
                 settings.entrySet().stream()
@@ -323,7 +325,7 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
                 if (!isUrl(Files.readString(stored).strip())) {
                     throw usageError(text("init.not-url", stored));
                 }
-            } else if (isProduction || alerts.isPresent()) {
+            } else if (isProduction || installation().alertKind().isPresent()) {
                 Prompts.open()
                         .flatMap(terminal -> terminal.url(prompt.getValue(), InitCommand::isUrl))
                         .ifPresent(url -> typed.put(prompt.getKey(), url));
@@ -381,7 +383,7 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
         } else if (isNew && Files.exists(script) && !isShadow) {
             out().println(message("init.database", script, installation.grant()));
         }
-        if (isNew && isProduction) {
+        if (isNew) {
             out().println(text("init.back-up-key", file.resolveSibling(StarterConfig.PAYLOAD_KEY)));
         }
         if (isNew && Distribution.isImage() && !settings.containsKey(Installation.DATABASE_URL)) {
@@ -438,6 +440,9 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
         }
         receivers.forEach(url -> validateHandler("--forward-to", "kind: http, url: " + ConfigFiles.scalar(url)));
         handler.ifPresent(name -> validateHandler("--handler", "kind: local, class: " + ConfigFiles.scalar(name)));
+        if (isProduction && alerts.isEmpty() && !Files.exists(file)) {
+            throw usageError(text("init.needs-alerts"));
+        }
     }
 
     private void validateHandler(String option, String keys) {

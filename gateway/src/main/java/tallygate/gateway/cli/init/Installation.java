@@ -12,7 +12,7 @@ import tallygate.gateway.cli.support.ConfigFiles;
 /**
  * What {@code init} writes outside endpoints and routes.
  *
- * @param isProduction uses the database server, encrypts payloads and trusts a proxy on this host
+ * @param isProduction uses the database server and trusts a proxy on this host
  * @param alertKind of the channel whose URL is in {@link StarterConfig#ALERT_URL}
  * @param settings values for some of {@link #SETTINGS}
  */

@@ -8,8 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.Base64;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,10 +69,8 @@ final class StarterConfig {
         if (!isNew || Files.exists(file.resolveSibling("secrets/database-password"))) {
             secrets.clear(); // all providers share the database and the receiver's secret
         }
-        if (isNew && installation.isProduction()) {
-            addSecret(
-                    PAYLOAD_KEY,
-                    Base64.getEncoder().encodeToString(HexFormat.of().parseHex(Secrets.hex(random, 32))));
+        if (isNew) {
+            addSecret(PAYLOAD_KEY, Secrets.payloadKey(random));
         }
     }
 
@@ -255,7 +251,6 @@ final class StarterConfig {
     }
 
     private String yaml() {
-        boolean isProduction = installation.isProduction();
         String database = """
             database:
               %s
@@ -286,30 +281,31 @@ final class StarterConfig {
               console-url: http://127.0.0.1:8081  # %s
               language: %s
               remind: 4h
-            %s\
+
+            privacy: { keys: [{ id: first, key: "${file:%s}" }] }
             """.formatted(
-                installation.callbacksYaml(),
-                host,
-                message("init.comment.bind"),
-                host,
-                installation.requiresApprovals() ? "required" : "\"off\"",
-                text("init.comment.approvals"),
-                ConfigFiles.scalar(installation.dataDir()),
-                installation.hasDatabaseServer()
-                        ? database
-                        : (message("init.comment.database") + "\n" + database).replaceAll("(?m)^", "# "),
-                endpoints,
-                routes,
-                hasNoStatements() ? "# " : "",
-                statements,
-                installation.alertKind().isPresent()
-                        ? channels
-                        : "# " + text("init.comment.alerts") + "\n  # " + channels,
-                secrets.containsKey(HEARTBEAT_URL) || Files.exists(file.resolveSibling(HEARTBEAT_URL))
-                        ? heartbeat
-                        : "# " + heartbeat,
-                text("init.comment.console-url"),
-                Terminal.language().locale().getLanguage(),
-                isProduction ? "\nprivacy: { keys: [{ id: first, key: \"${file:" + PAYLOAD_KEY + "}\" }] }\n" : "");
+                        installation.callbacksYaml(),
+                        host,
+                        message("init.comment.bind"),
+                        host,
+                        installation.requiresApprovals() ? "required" : "\"off\"",
+                        text("init.comment.approvals"),
+                        ConfigFiles.scalar(installation.dataDir()),
+                        installation.hasDatabaseServer()
+                                ? database
+                                : (message("init.comment.database") + "\n" + database).replaceAll("(?m)^", "# "),
+                        endpoints,
+                        routes,
+                        hasNoStatements() ? "# " : "",
+                        statements,
+                        installation.alertKind().isPresent()
+                                ? channels
+                                : "# " + text("init.comment.alerts") + "\n  # " + channels,
+                        secrets.containsKey(HEARTBEAT_URL) || Files.exists(file.resolveSibling(HEARTBEAT_URL))
+                                ? heartbeat
+                                : "# " + heartbeat,
+                        text("init.comment.console-url"),
+                        Terminal.language().locale().getLanguage(),
+                        PAYLOAD_KEY);
     }
 }

@@ -2,8 +2,11 @@ package tallygate.gateway.cli.serve;
 
 import static tallygate.gateway.cli.support.Terminal.message;
 
+import java.io.Console;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import tallygate.config.EndpointConfig;
@@ -12,6 +15,8 @@ import tallygate.config.GatewayLocation;
 import tallygate.config.text.Language;
 import tallygate.config.value.BindAddress;
 import tallygate.gateway.cli.support.Distribution;
+import tallygate.gateway.cli.support.FileErrors;
+import tallygate.gateway.cli.support.Secrets;
 import tallygate.gateway.cli.support.Terminal;
 
 /** What {@code serve} prints once it is ready: the addresses, the first password and, for the demo, commands to try. */
@@ -56,9 +61,24 @@ final class Banner {
     }
 
     /** Printed at the first start only. The password must be changed at the first sign-in. */
-    void printPassword(String password) {
-        out.println(message("serve.password", password));
-        out.flush();
+    /** Other output than a terminal's ends in a log, and so does all output of a container. */
+    void printPassword(String password, boolean isDemo, Path configFile) {
+        if (isDemo
+                || (System.console() instanceof Console terminal && terminal.isTerminal() && !Distribution.isImage())) {
+            out.println(message("serve.password", password));
+            out.flush();
+            return;
+        }
+        Path file = config.dataDir().resolve("admin-password");
+        try {
+            Files.createDirectories(config.dataDir());
+            Files.deleteIfExists(file);
+            Secrets.write(file, password + "\n");
+            out.println(message("serve.password-file", file));
+        } catch (IOException e) {
+            out.println("  " + FileErrors.cannotWrite(file, e));
+        }
+        printPasswordReset(configFile);
     }
 
     void printPasswordReset(Path file) {

@@ -126,6 +126,7 @@ final class Demo implements AutoCloseable {
         var random = new SecureRandom();
         writeOnce("stripe.secret", "whsec_" + Secrets.hex(random, 24));
         writeOnce("receiver.secret", "whsec_" + Secrets.hex(random, 24));
+        writeOnce("payload-key", Secrets.payloadKey(random));
         writeOnce("opened", lastMonth().atDay(1).toString());
         writeOnce(
                 "bad-night",
@@ -143,6 +144,7 @@ final class Demo implements AutoCloseable {
               management: { approvals: "off" }
               drain: { delay: 0s }
             data-dir: %1$s
+            privacy: { keys: [{ id: first, key: "${file:payload-key}" }] }
             endpoints:
               - name: %2$s
                 provider: stripe

@@ -289,7 +289,10 @@ final class ServerRunner {
             try {
                 console.firstAdmin()
                         .or(() -> origin.demo().flatMap(_ -> console.renewFirstPassword()))
-                        .ifPresentOrElse(banner::printPassword, () -> banner.printPasswordReset(origin.file()));
+                        .ifPresentOrElse(
+                                password -> banner.printPassword(
+                                        password, origin.demo().isPresent(), origin.file()),
+                                () -> banner.printPasswordReset(origin.file()));
                 return;
             } catch (StoreException e) {
                 log.warn("kind={} Could not check for the first user; retrying in 2 s", e.kind());

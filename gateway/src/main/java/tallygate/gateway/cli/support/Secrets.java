@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
+import java.util.Base64;
 import java.util.HexFormat;
 
 /** Generates secrets, and writes them to files that only their owner can read. */
@@ -15,6 +16,10 @@ public final class Secrets {
         byte[] bytes = new byte[length];
         random.nextBytes(bytes);
         return HexFormat.of().formatHex(bytes);
+    }
+
+    public static String payloadKey(SecureRandom random) {
+        return Base64.getEncoder().encodeToString(HexFormat.of().parseHex(hex(random, 32)));
     }
 
     /** Fails if the file exists. */

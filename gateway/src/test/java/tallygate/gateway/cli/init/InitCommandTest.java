@@ -77,8 +77,14 @@ class InitCommandTest {
     @ValueSource(booleans = {false, true})
     void aHandlerGetsTheEmbeddedSchemaOnlyOnTheEmbeddedDatabase(boolean isProduction) {
         String handler = "--handler=com.example.Shop$Orders";
-        String first =
-                run(0, "init", "--provider=stripe", "--provider=paddle", handler, "--production=" + isProduction);
+        String first = run(
+                0,
+                "init",
+                "--provider=stripe",
+                "--provider=paddle",
+                handler,
+                "--alerts=none",
+                "--production=" + isProduction);
         String added = run(0, "init", "--provider=razorpay", handler);
 
         assertThat(List.of(first, added))
@@ -235,6 +241,7 @@ class InitCommandTest {
                 "--provider=paypal",
                 "--format=original",
                 "--production",
+                "--alerts=none",
                 "--set=webhook-id=WH1",
                 "--forward-to",
                 RECEIVER);
@@ -467,6 +474,7 @@ class InitCommandTest {
                 0,
                 "init",
                 "--production",
+                "--alerts=none",
                 "--provider=stripe",
                 "--forward-to",
                 RECEIVER,
@@ -496,7 +504,15 @@ class InitCommandTest {
         "--public-url=https://pay.example/callbacks/stripe, before /callbacks/"
     })
     void refusesAnInstallationThatCannotWork(String option, String error) {
-        assertThat(run(Exit.USAGE, "init", "--production", "--provider=stripe", "--forward-to", RECEIVER, option))
+        assertThat(run(
+                        Exit.USAGE,
+                        "init",
+                        "--production",
+                        "--alerts=none",
+                        "--provider=stripe",
+                        "--forward-to",
+                        RECEIVER,
+                        option))
                 .contains(error);
         assertThat(folder).isEmptyDirectory();
     }
@@ -512,11 +528,49 @@ class InitCommandTest {
                 .doesNotContain("paste it");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--forward-to=" + RECEIVER,
+                "--forward-to=" + RECEIVER + " --format=original",
+                "--forward-to=" + RECEIVER + " --production --alerts=none",
+                "--handler=Payments",
+                "--shadow"
+            })
+    void everyNewFileHasAPayloadKeyThatMustBeBackedUp(String options) {
+        assertThat(run(0, ("init --provider=stripe " + options).split(" ")))
+                .contains("Back up " + folder.resolve(StarterConfig.PAYLOAD_KEY));
+
+        var loaded = (Loading.Loaded) GatewayConfig.load(folder.resolve("tallygate.yaml"), Map.of());
+        assertThat(loaded.config().privacy().keys()).hasSize(1);
+    }
+
+    @Test
+    void anExistingFileGetsNoPayloadKey() throws IOException {
+        Files.writeString(folder.resolve("tallygate.yaml"), "data-dir: data\n");
+
+        assertThat(run(0, "init", "--provider=stripe", "--forward-to", RECEIVER))
+                .doesNotContain("payload-key");
+        assertThat(folder.resolve("tallygate.yaml")).content().doesNotContain("privacy");
+        assertThat(folder.resolve(StarterConfig.PAYLOAD_KEY)).doesNotExist();
+    }
+
+    @Test
+    void productionNeedsAPlaceForAlertsOnlyInANewFile() {
+        assertThat(run(Exit.USAGE, "init", "--production", "--provider=stripe", "--forward-to", RECEIVER))
+                .contains("--alerts none");
+        assertThat(folder).isEmptyDirectory();
+
+        run(0, "init", "--production", "--provider=stripe", "--forward-to", RECEIVER, "--alerts=none");
+        run(0, "init", "--production", "--provider=stripe", "--name=second", "--forward-to", RECEIVER);
+        assertThat(folder.resolve("tallygate.yaml")).content().contains("# channels:");
+    }
+
     @Test
     void aStoredDatabasePasswordNeedsNoScript() throws IOException {
         store("database-password", "known");
 
-        assertThat(run(0, "init", "--production", "--provider=stripe", "--forward-to", RECEIVER))
+        assertThat(run(0, "init", "--production", "--alerts=none", "--provider=stripe", "--forward-to", RECEIVER))
                 .contains("payload-key")
                 .doesNotContain("database.sql");
     }

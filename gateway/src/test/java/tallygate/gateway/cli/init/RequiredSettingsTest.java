@@ -83,6 +83,9 @@ class RequiredSettingsTest {
         List<String> words = new ArrayList<>(
                 List.of("init", "--provider=" + provider, "--forward-to=http://127.0.0.1:9/", "--config=" + file()));
         words.addAll(List.of(options));
+        if (!Files.exists(file())) {
+            words.add("--alerts=none");
+        }
         return TestCommands.run(words.toArray(String[]::new));
     }
 

@@ -81,6 +81,7 @@ class DocumentedConfigurationTest {
         TestCommands.Result written = TestCommands.run(
                 "init",
                 "--production",
+                "--alerts=none",
                 "--provider=alipay",
                 "--provider=wechatpay-v3",
                 "--forward-to=http://127.0.0.1:9000/",

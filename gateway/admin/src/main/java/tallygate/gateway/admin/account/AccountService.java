@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tallygate.callback.Sentence;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.identity.AccessToken;
@@ -65,18 +66,31 @@ public final class AccountService {
     /**
      * Resets the password and ends the user's sessions.
      *
-     * @param withTokens also revokes the user's tokens, and those made with them
+     * @param withTokens whether to revoke the user's tokens too, and those made with them; see {@link #requireChoice}
      */
-    public Reset reset(String name, boolean withTokens, Actor actor) {
+    public Reset reset(String name, Optional<Boolean> withTokens, Actor actor) {
         User user = find(name);
         if (user.isExternal()) {
             throw ProblemException.forbidden("error.sso-user", name);
         }
         String password = passwords.oneTime();
-        GrantedAccess granted = store.resetPassword(user.id(), passwords.hash(password), withTokens, actor);
+        GrantedAccess granted =
+                store.resetPassword(user.id(), passwords.hash(password), withTokens.orElse(false), actor);
         store.sessions(Optional.of(user.id()))
                 .forEach(session -> store.end(session.key(), actor, "the password was reset"));
-        return new Reset(password, granted);
+        return new Reset(password, requireChoice(withTokens, granted, "error.choose-after-reset"));
+    }
+
+    /**
+     * The password or token has ended by now, since it may have leaked. Shop tokens alone need no choice.
+     */
+    private static GrantedAccess requireChoice(Optional<Boolean> withTokens, GrantedAccess granted, String question) {
+        if (withTokens.isEmpty()
+                && granted.valid().stream()
+                        .anyMatch(token -> !token.permissions().contains(Permission.SHOP))) {
+            throw new ProblemException(409, "choice-needed", Sentence.of(question, AccessToken.names(granted.valid())));
+        }
+        return granted;
     }
 
     public AffectedTokens disable(String name, boolean isDisabled, Actor actor, String reason) {
@@ -155,9 +169,10 @@ public final class AccountService {
         return token;
     }
 
-    /** @param withTokens also revokes the tokens that were made with it, even if it is revoked already */
-    public GrantedAccess revoke(long token, boolean withTokens, Actor actor) {
-        return tokens.revoke(token, withTokens, actor)
+    /** @param withTokens whether to revoke the tokens that were made with it too; see {@link #requireChoice} */
+    public GrantedAccess revoke(long token, Optional<Boolean> withTokens, Actor actor) {
+        GrantedAccess granted = tokens.revoke(token, withTokens, actor)
                 .orElseThrow(() -> ProblemException.conflict("error.no-token", token));
+        return requireChoice(withTokens, granted, "error.choose-after-revocation");
     }
 }

@@ -73,9 +73,10 @@ public final class Cookies {
                 name(request) + suffix + "=" + value + "; Path=/; HttpOnly; SameSite=Lax" + secure + more);
     }
 
-    /** A proxy's word needs no trust here: a client that forges it only restricts its own cookie. */
+    /** What the browser or a proxy says needs no trust here: a client that forges it only restricts its own cookie. */
     private static boolean isOverTls(RawRequest request) {
         return request.scheme().equals("https")
+                || request.headerValues("Origin").stream().anyMatch(origin -> origin.startsWith("https://"))
                 || request.headerValues("X-Forwarded-Proto").stream().anyMatch(FORWARDED_PROTO.asPredicate())
                 || request.headerValues("Forwarded").stream().anyMatch(FORWARDED.asPredicate());
     }

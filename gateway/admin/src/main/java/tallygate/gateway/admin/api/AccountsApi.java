@@ -20,8 +20,11 @@ import tallygate.gateway.identity.User;
 
 /** Users and tokens. */
 public final class AccountsApi {
-    private static final Parameter<Boolean> WITH_TOKENS =
-            Parameter.flag("withTokens", "true also revokes the tokens that were made with it, including shop tokens");
+    private static final Parameter<Boolean> WITH_TOKENS = Parameter.flag(
+            "withTokens",
+            "true also revokes the tokens that were made with it, including shop tokens, and false keeps them. If"
+                    + " there are any besides shop tokens, leaving it out ends the password or token, and responds with"
+                    + " 409");
 
     private final AccountService accounts;
 
@@ -190,7 +193,7 @@ public final class AccountsApi {
     }
 
     private AdminResponse reset(AdminRequest call) {
-        AccountService.Reset reset = accounts.reset(call.path("name"), call.is(WITH_TOKENS), call.actor());
+        AccountService.Reset reset = accounts.reset(call.path("name"), call.get(WITH_TOKENS), call.actor());
         Granted granted = Granted.of(reset.granted());
         return AdminResponse.ok(new Once(
                 call.path("name"),
@@ -251,9 +254,8 @@ public final class AccountsApi {
         return AdminResponse.json(201, new Once(request.name(), secret));
     }
 
-    /** With {@code withTokens} there is always a body, which tells the caller that this node knows the parameter. */
     private AdminResponse revoke(AdminRequest call) {
-        GrantedAccess granted = accounts.revoke(call.id("id"), call.is(WITH_TOKENS), call.actor());
+        GrantedAccess granted = accounts.revoke(call.id("id"), call.get(WITH_TOKENS), call.actor());
         return granted.isEmpty() && !call.is(WITH_TOKENS)
                 ? AdminResponse.none()
                 : AdminResponse.ok(Granted.of(granted));

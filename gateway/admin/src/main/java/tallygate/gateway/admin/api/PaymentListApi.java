@@ -30,7 +30,8 @@ public final class PaymentListApi {
             "q",
             "part of an order number in any case, an amount such as 24.90, the provider's payment"
                     + " or customer id, or a whole e-mail address. A customer is found only while the"
-                    + " payload is kept, and not for payments from before version 0.4.0");
+                    + " payload is kept, and not for payments from before version 0.4.0. Send an address to"
+                    + " POST /api/v1/payments/search, so that no proxy logs it");
     private static final Parameter<Boolean> TEST =
             Parameter.flag("test", "true for test payments instead of live ones");
     static final Parameter<String> ORDER =
@@ -40,6 +41,8 @@ public final class PaymentListApi {
 
     private static final int TEXT_MAX = 300;
     private static final int RELATED_MAX = 50;
+
+    public record Search(String q) {}
 
     public record NetAmount(String currency, long netMinor) {}
 
@@ -131,18 +134,30 @@ public final class PaymentListApi {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/api/v1/payments", Permission.READ, "payments.list", this::list)
+                AdminRoute.get(
+                                "/api/v1/payments",
+                                Permission.READ,
+                                "payments.list",
+                                call -> list(call, call.get(TEXT).orElse("")))
                         .query(TEXT, TEST)
                         .pages(ListedPayment.class, LedgerApi.AFTER)
                         .query(OF_ORDER),
+                AdminRoute.post(
+                                "/api/v1/payments/search",
+                                Permission.READ,
+                                "payments.search",
+                                call -> list(call, call.body(Search.class).q()))
+                        .body(Search.class)
+                        .query(TEST)
+                        .pages(ListedPayment.class, LedgerApi.AFTER),
                 AdminRoute.get("/api/v1/order", Permission.READ, "orders.summary", this::summary)
                         .forShop()
                         .query(ORDER, StatementsApi.LANG)
                         .responseType(OrderSummary.class));
     }
 
-    public static String text(AdminRequest call) {
-        String text = call.get(TEXT).orElse("").strip();
+    public static String checkedText(String typed) {
+        String text = typed.strip();
         if (text.length() > TEXT_MAX) {
             throw ProblemException.badRequest("q", "payments.text-too-long", TEXT_MAX);
         }
@@ -187,13 +202,11 @@ public final class PaymentListApi {
         return order.isEmpty() ? List.of() : sagas.list(Optional.empty(), Optional.of(order), 0, RELATED_MAX);
     }
 
-    private AdminResponse list(AdminRequest call) {
+    private AdminResponse list(AdminRequest call, String typed) {
+        String text = checkedText(typed);
         Optional<String> order = call.get(OF_ORDER);
         PaymentList.Found found = payments.search(
-                text(call).isEmpty() ? order.orElse("") : text(call),
-                isTest(call),
-                call.get(LedgerApi.AFTER),
-                call.limit());
+                text.isEmpty() ? order.orElse("") : text, isTest(call), call.get(LedgerApi.AFTER), call.limit());
         return AdminResponse.ok(new Page<>(
                 found.lines().stream()
                         .filter(line -> order.map(line.order()::equals).orElse(true))

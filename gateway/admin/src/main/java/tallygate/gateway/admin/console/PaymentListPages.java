@@ -58,11 +58,23 @@ public final class PaymentListPages {
     }
 
     public List<AdminRoute> routes() {
-        return List.of(AdminRoute.get("/payments", Permission.READ, this::list));
+        return List.of(
+                AdminRoute.get("/payments", Permission.READ, this::list),
+                AdminRoute.post("/payments", Permission.READ, PaymentListPages::search));
+    }
+
+    private static AdminResponse search(AdminRequest call) {
+        String text = PaymentListApi.checkedText(call.form("q").orElse(""));
+        return AdminResponse.seeOther("/payments?q=" + LocalUrls.encode(SearchLinks.hide(call, text)));
+    }
+
+    private static String text(AdminRequest call) {
+        return PaymentListApi.checkedText(
+                SearchLinks.reveal(call, call.query("q").orElse("")));
     }
 
     private AdminResponse list(AdminRequest call) {
-        String text = PaymentListApi.text(call);
+        String text = text(call);
         boolean isTest = PaymentListApi.isTest(call);
         Map<String, String> given = new LinkedHashMap<>();
         FILTERS.forEach(name -> call.query(name).ifPresent(value -> given.put(name, value)));
@@ -87,7 +99,9 @@ public final class PaymentListPages {
                 return AdminResponse.seeOther("/tasks?q=" + LocalUrls.encode(text));
             }
         }
-        var filters = new TaskList.Filters(given).with("q", text).with("test", Boolean.toString(isTest));
+        var filters = new TaskList.Filters(given)
+                .with("q", SearchLinks.hide(call, text))
+                .with("test", Boolean.toString(isTest));
         PageContext context = views.context(call);
         Set<String> undone = context.waiting().hasSagas() ? undoneOrders(found) : Set.of();
         return views.page(
@@ -95,6 +109,8 @@ public final class PaymentListPages {
                 context,
                 "paymentList",
                 Map.of(
+                        "text",
+                        text,
                         "found",
                         found,
                         "filters",
@@ -125,7 +141,7 @@ public final class PaymentListPages {
         var filter = new PaymentList.Filter(
                 choice(call, "state", STATES), choice(call, "delivery", DELIVERIES), span.from(), span.to());
         Optional<LedgerStore.Cursor> after = call.get(LedgerApi.AFTER);
-        String text = PaymentListApi.text(call);
+        String text = text(call);
         if (text.isEmpty()) {
             return payments.list(filter, isTest, after, ROWS);
         }

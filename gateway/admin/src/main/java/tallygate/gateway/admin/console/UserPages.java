@@ -113,10 +113,19 @@ public final class UserPages {
                 : new Cell(context.text("user.disable-with-tokens"), "", "", buttons, path);
     }
 
-    private static Optional<Listing.Choice> withTokens(PageContext context, List<AccessToken> made) {
+    private static Optional<Listing.Question> withTokens(PageContext context, List<AccessToken> made) {
         return made.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Listing.Choice(WITH_TOKENS, context.text("user.with-tokens", made.size())));
+                : Optional.of(new Listing.Question(
+                        WITH_TOKENS,
+                        context.text("user.with-tokens", made.size()),
+                        List.of(
+                                new Listing.Choice("true", context.text("user.revoke")),
+                                new Listing.Choice("false", context.text("user.keep")))));
+    }
+
+    private static Optional<Boolean> choice(AdminRequest call) {
+        return call.form(WITH_TOKENS).or(() -> call.query(WITH_TOKENS)).map(Boolean::valueOf);
     }
 
     /** Not as a notice, which is cut off at a length that fits a URL. */
@@ -134,8 +143,7 @@ public final class UserPages {
     }
 
     private AdminResponse reset(AdminRequest call) {
-        AccountService.Reset reset =
-                accounts.reset(call.path("name"), call.form(WITH_TOKENS).isPresent(), call.actor());
+        AccountService.Reset reset = accounts.reset(call.path("name"), choice(call), call.actor());
         return naming(
                 reset.granted(), call, users(call, oneTimePasswordNote(call, call.path("name"), reset.password())));
     }
@@ -317,9 +325,7 @@ public final class UserPages {
     }
 
     private AdminResponse revoke(AdminRequest call) {
-        boolean withTokens =
-                call.form(WITH_TOKENS).or(() -> call.query(WITH_TOKENS)).isPresent();
-        GrantedAccess granted = accounts.revoke(call.id("id"), withTokens, call.actor());
+        GrantedAccess granted = accounts.revoke(call.id("id"), choice(call), call.actor());
         return granted.isEmpty()
                 ? Notice.done("notice.token-revoked").showOn(call, "/tokens")
                 : naming(granted, call, tokens(call, views.context(call).text("notice.token-revoked")));

@@ -64,14 +64,14 @@ public final class MySqlTokenStore implements TokenStore {
     }
 
     @Override
-    public Optional<GrantedAccess> revoke(long token, boolean withTokens, Actor actor) {
+    public Optional<GrantedAccess> revoke(long token, Optional<Boolean> withTokens, Actor actor) {
         return transactor.transaction("revoke token", session -> {
             Rights.beginChange(session, actor);
             Optional<AccessToken> found =
                     session.prepare(IdentitySql.TOKEN_BY_ID, token).first(IdentityRows::token);
             boolean isRevoked = revoke(session, token, actor, "");
-            return found.isPresent() && (isRevoked || withTokens)
-                    ? Optional.of(Grants.ofToken(session, found.get(), withTokens, actor))
+            return found.isPresent() && (isRevoked || withTokens.isPresent())
+                    ? Optional.of(Grants.ofToken(session, found.get(), withTokens.orElse(false), actor))
                     : Optional.<GrantedAccess>empty();
         });
     }

@@ -28,6 +28,8 @@ class CookiesTest {
         X-Forwarded-Proto | https                              | true
         X-Forwarded-Proto | HTTPS, http                        | true
         X-Forwarded-Proto | http                               | false
+        Origin            | https://console.shop.test          | true
+        Origin            | http://https.shop.test             | false
         X-Forwarded-Proto | http, https                        | false
         Forwarded         | for=192.0.2.60;proto=https;by=edge | true
         Forwarded         | proto=http, for=edge;proto=https   | false

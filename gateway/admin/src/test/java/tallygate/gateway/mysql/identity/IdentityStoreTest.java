@@ -83,7 +83,7 @@ class IdentityStoreTest {
                 new TokenStore.NewToken("first", Set.of(Permission.READ), FIRST_KEY, Optional.empty()), OPERATOR);
         tokens.add(new TokenStore.NewToken("second", Set.of(Permission.READ), SECOND_KEY, Optional.empty()), OPERATOR);
 
-        assertThat(tokens.revoke(revoked, false, OPERATOR)).isPresent();
+        assertThat(tokens.revoke(revoked, Optional.empty(), OPERATOR)).isPresent();
 
         assertThat(tokens.token(FIRST_KEY).orElseThrow().revokedAt()).isPresent();
         assertThat(tokens.token(SECOND_KEY).orElseThrow().revokedAt()).isEmpty();

@@ -98,7 +98,12 @@ class LostWebhookAgreementTest {
     /** With every key of the provider's API, which is a local stub. */
     private String init(String provider, Path file, String apiUrl) throws Exception {
         List<String> arguments = new ArrayList<>(List.of(
-                "init", "--production", "--provider=" + provider, "--forward-to=" + apiUrl, "--config=" + file));
+                "init",
+                "--production",
+                "--alerts=none",
+                "--provider=" + provider,
+                "--forward-to=" + apiUrl,
+                "--config=" + file));
         for (CredentialKey key : ApiQueries.keys(provider)) {
             if (!NOT_NEEDED.contains(key.name())) {
                 arguments.add("--set=" + key.name() + "="

@@ -162,8 +162,8 @@ class RequiredKeysOnlyTest {
 
     private String writtenByInit() throws IOException {
         Path file = folder.resolve("tallygate.yaml");
-        List<String> words =
-                new ArrayList<>(List.of("init", "--production", "--forward-to=" + SHOP, "--config=" + file));
+        List<String> words = new ArrayList<>(
+                List.of("init", "--production", "--alerts=none", "--forward-to=" + SHOP, "--config=" + file));
         BOOKING.forEach(name -> words.add("--provider=" + name));
         TestCommands.Result init = TestCommands.run(words.toArray(String[]::new));
         assertThat(init.exit()).as(init.err()).isZero();

@@ -234,7 +234,11 @@ class ManagingCommandsTest {
         rig.tokenOf("token:export", 8, "copy");
         rig.tokenOf("token:copy", 9, "third");
 
-        assertThat(run("user", "reset", "lin").out()).contains("--with-tokens: export (7), copy (8), third (9)");
+        assertThat(run("user", "reset", "lin").err()).contains("export (7), copy (8), third (9)", "--keep-tokens");
+        assertThat(run("user", "reset", "lin", "--with-tokens", "--keep-tokens").exit())
+                .isEqualTo(64);
+        assertThat(run("user", "reset", "lin", "--keep-tokens").out())
+                .contains("one-time password", "--with-tokens: export (7), copy (8), third (9)");
         assertThat(run("token", "revoke", "8", "--with-tokens").out().lines())
                 .containsExactly("token 8 is revoked", "revoked tokens: third (9)");
         assertThat(run("token", "revoke", "9", "--with-tokens").exit()).isZero();

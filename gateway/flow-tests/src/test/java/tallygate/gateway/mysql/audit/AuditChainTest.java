@@ -2,6 +2,10 @@ package tallygate.gateway.mysql.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 import tallygate.gateway.admin.AdminRig;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.LoggedAlerts;
@@ -97,6 +102,31 @@ class AuditChainTest {
         Files.createDirectory(file.getParent());
         heads.tick();
         assertThat(alerts.resolved()).containsExactly("audit-heads audit");
+    }
+
+    /** A pod's files are deleted with it. */
+    @Test
+    void logsEachHeadOnceEvenIfItsFileCannotBeWritten(@TempDir Path folder) {
+        chain.seal(100);
+        var heads =
+                new AuditAnchorWriter(chain, folder.resolve("missing/heads"), Clock.systemUTC(), new LoggedAlerts());
+        var logger = (Logger) LoggerFactory.getLogger(AuditAnchorWriter.class);
+        var lines = new ListAppender<ILoggingEvent>();
+        lines.start();
+        logger.addAppender(lines);
+        logger.setLevel(Level.INFO);
+        try {
+            heads.tick();
+            heads.tick();
+        } finally {
+            logger.detachAppender(lines);
+            logger.setLevel(null);
+        }
+
+        assertThat(lines.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .containsOnlyOnce("event=AUDIT_HEAD chainSeq=5 rowHash="
+                        + chain.head().orElseThrow().rowHash());
     }
 
     @Test

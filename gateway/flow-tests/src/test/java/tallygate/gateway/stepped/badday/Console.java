@@ -132,7 +132,7 @@ public final class Console {
         };
     }
 
-    /** Submits the page's first form with this button, and gives a reason. Returns the page that follows. */
+    /** Submits the page's first form with this button or label, and gives a reason. Returns the page that follows. */
     String press(String page, String button) {
         return press(page, button, "reason=repaired");
     }
@@ -141,7 +141,8 @@ public final class Console {
         signIn();
         MatchResult form = FORM.matcher(get(page).body().replace("&amp;", "&"))
                 .results()
-                .filter(found -> found.group(2).contains(">" + button + "</button>"))
+                .filter(found -> found.group(2).contains(">" + button + "</button>")
+                        || found.group(2).contains(">" + button + "</label>"))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(page + " has no button " + button));
         String fields = HIDDEN.matcher(form.group(2))

@@ -78,6 +78,7 @@ public final class OrderShop implements AutoCloseable {
                 "--provider=" + provider.name(),
                 "--format=original",
                 "--production",
+                "--alerts=none",
                 "--forward-to=" + server.url() + "/notify",
                 "--public-url=https://pay.example",
                 "--set=api-url=" + server.url(),

@@ -76,8 +76,10 @@ public final class Listing {
         }
     }
 
-    /** @param option a checkbox that is sent with it, whose value is also its name */
-    public record Button(String text, String action, Optional<Choice> option) {
+    /** Must be answered before its button is pressed. */
+    public record Question(String name, String text, List<Choice> choices) {}
+
+    public record Button(String text, String action, Optional<Question> question) {
         public Button(String text, String action) {
             this(text, action, Optional.empty());
         }

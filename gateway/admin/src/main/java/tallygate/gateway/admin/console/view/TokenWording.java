@@ -2,7 +2,6 @@ package tallygate.gateway.admin.console.view;
 
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.callback.Sentence;
 import tallygate.gateway.identity.AccessToken;
@@ -24,9 +23,9 @@ public final class TokenWording {
     /** One sentence for each kind that there is. */
     public static List<Sentence> of(GrantedAccess granted) {
         return Stream.of(
-                        Map.entry("user.tokens-revoked", names(granted.revoked())),
-                        Map.entry("user.tokens-valid", names(granted.valid())),
-                        Map.entry("user.tokens-ambiguous", names(granted.ambiguous())),
+                        Map.entry("user.tokens-revoked", AccessToken.names(granted.revoked())),
+                        Map.entry("user.tokens-valid", AccessToken.names(granted.valid())),
+                        Map.entry("user.tokens-ambiguous", AccessToken.names(granted.ambiguous())),
                         Map.entry("user.users-added", String.join(", ", granted.addedUsers())),
                         Map.entry("user.users-changed", String.join(", ", granted.changedUsers())))
                 .filter(kind -> !kind.getValue().isEmpty())
@@ -39,12 +38,6 @@ public final class TokenWording {
     }
 
     static Sentence add(Sentence start, String key, List<AccessToken> tokens) {
-        return tokens.isEmpty() ? start : start.then(Sentence.of(key, names(tokens)));
-    }
-
-    public static String names(List<AccessToken> tokens) {
-        return tokens.stream()
-                .map(token -> token.name() + " (" + token.id() + ")")
-                .collect(Collectors.joining(", "));
+        return tokens.isEmpty() ? start : start.then(Sentence.of(key, AccessToken.names(tokens)));
     }
 }
