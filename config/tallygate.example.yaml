@@ -105,7 +105,7 @@ routes:                                        # all examples
       url: http://orders.internal/payment-events
       timeout: 5s
       connect-timeout: 2s
-      secret: ${env:ORDERS_HANDLER_SECRET}     # whsec_ and base64; default: unsigned, with a warning
+      secret: ${env:ORDERS_HANDLER_SECRET}     # whsec_ and base64, or none; default: unsigned, on loopback only
       format: envelope                         # or original
       success-when: { html-page: retry }       # or accept
       already-done: [409]                      # default: none
@@ -128,6 +128,7 @@ routes:                                        # all examples
     order: { by: order, settle: 4s, when-failed: wait }  # default: unordered; by can be payment, when-failed go-on
     probe:                                     # default: no outcome probes
       url: http://orders.internal/effects
+      secret: ${env:ORDERS_HANDLER_SECRET}
       after: 10m
       batch: 100
       queries-max: 10
@@ -337,7 +338,7 @@ sagas:                                         # docs/en/sagas.md
       kind: http                               # or amqp, kafka, local
       url: http://stock.internal/saga
       connect-timeout: 2s
-      secret: ${env:ORDERS_HANDLER_SECRET}     # default: unsigned, with a warning
+      secret: ${env:ORDERS_HANDLER_SECRET}     # default: unsigned, on loopback only
     coupon:
       kind: amqp                               # tasks and results by message
       broker: amqp://tallygate:${env:RABBITMQ_PASSWORD}@rabbit.internal:5672/shop

@@ -277,7 +277,7 @@ class OverridesTest {
                                 FILE,
                                 Map.of("TALLYGATE_HOME", "/x", "TALLYGATE", "y", "PATH", "/bin", "tallygate__x", "z"))
                         .warnings())
-                .hasSize(1);
+                .isEmpty();
     }
 
     private static GatewayConfig config(String... overrides) {

@@ -57,13 +57,13 @@ class RouteTest {
                 http("connect-timeout: 6s"),
                 "routes.r.handler.connect-timeout (line 1): connect-timeout (6s) must not be above timeout (5s)",
                 http("secret: \"whsec_%%%\""),
-                "routes.r.handler.secret (line 1): the value (not shown) is not base64; allowed: whsec_ and the base64"
-                    + " of 16 to 128 bytes, best as ${file:PATH} or ${env:NAME}; make one with: openssl rand -base64"
-                    + " 32",
+                "routes.r.handler.secret (line 1): the value (not shown) is not base64; allowed: none, or whsec_ and"
+                        + " the base64 of 16 to 128 bytes, best as ${file:PATH} or ${env:NAME}; make one with: openssl"
+                        + " rand -base64 32",
                 http("secret: whsec_c2hvcnQ="),
-                "routes.r.handler.secret (line 1): the value (not shown) decodes to 5 bytes; allowed: whsec_ and the"
-                        + " base64 of 16 to 128 bytes, best as ${file:PATH} or ${env:NAME}; make one with: openssl rand"
-                        + " -base64 32",
+                "routes.r.handler.secret (line 1): the value (not shown) decodes to 5 bytes; allowed: none, or whsec_"
+                    + " and the base64 of 16 to 128 bytes, best as ${file:PATH} or ${env:NAME}; make one with: openssl"
+                    + " rand -base64 32",
                 http("already-done: 99"),
                 "routes.r.handler.already-done (line 1): \"99\" is not an HTTP status; allowed: an"
                         + " HTTP status, as 409, 4xx or 500-599",
@@ -284,12 +284,8 @@ class RouteTest {
     }
 
     @Test
-    void warnsAboutMissingAndUnusedSecrets() {
+    void warnsAboutAnUnusedSecret() {
         String route = "endpoints: []\nroutes: { r: { handler: { kind: http, url: \"http://x/\", %s } } }";
-        assertThat(Yaml.warnings(route.formatted("timeout: 1s")))
-                .containsExactly(
-                        "routes.r.handler.secret (line 2): is not set: deliveries are unsigned, so the receiver cannot"
-                                + " verify them");
         assertThat(Yaml.warnings(route.formatted("secret: whsec_c2VjcmV0c2VjcmV0c2VjcmV0")))
                 .isEmpty();
         assertThat(Yaml.warnings(route.formatted("format: original"))).isEmpty();

@@ -32,8 +32,9 @@ public class SpringService {
             EventDelivery delivery, EventBooking booking, @Value("${webhooks.in-process}") boolean isInProcess) {
         Consumer<String> work = isInProcess ? booking::book : delivery::deliver;
         return Tasks.oneTime("deliver")
-                .onFailure(new FailureHandler.MaxRetriesFailureHandler<>(
-                        RETRIES_MAX, new FailureHandler.ExponentialBackoffFailureHandler<>(Duration.ofSeconds(1), 2)))
+                .onFailure(FailureHandler.<Void>maxRetries(RETRIES_MAX)
+                        .withBackoff(Duration.ofSeconds(1), 2)
+                        .thenRemove())
                 .execute((instance, _) -> work.accept(instance.getId()));
     }
 

@@ -140,7 +140,7 @@ class IncidentsTest {
             Alert alert = raise(kind, "a", CRITICAL);
             pass(ofMinutes(16));
             resolve(alert);
-            pass(ofMinutes(kind == AlertKind.CONFIG_DRIFT ? 10 : quiet - 4));
+            pass(ofMinutes(kind.minAge().equals(ofMinutes(15)) ? 10 : quiet - 4));
         }
         String raised = "critical " + kind.code();
         String resolved = "resolved " + kind.code();
