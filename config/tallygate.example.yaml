@@ -249,6 +249,7 @@ statements:
     discrepancies-max: 1000
     fee-percent: "0.6"
     fee-fixed: 0
+    charset: UTF-8                             # of uploads; detected if omitted
     date-order: auto                           # auto, day-first, month-first
     decimal-separator: auto                    # auto, point, comma
     non-payment-kinds: []                      # unknown row types that hold no payments or refunds

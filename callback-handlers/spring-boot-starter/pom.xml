@@ -27,6 +27,7 @@
       <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-jdbc</artifactId><version>${spring-boot.version}</version>
       <scope>provided</scope>
     </dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>3.3.1</version><scope>provided</scope></dependency>
     <!-- Annotations in Spring's classes, without which the compiler warns. -->
     <dependency><groupId>com.google.code.findbugs</groupId><artifactId>jsr305</artifactId><scope>provided</scope></dependency>
   </dependencies>

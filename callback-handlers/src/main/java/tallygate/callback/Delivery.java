@@ -21,6 +21,7 @@ import tallygate.signature.RawRequest;
  * @param relatedEffectKey the effect that this event reports but does not carry; otherwise empty
  * @param isTest whether the provider marks the event as a test
  * @param isAutoRetry whether an attempt has failed since the task began, or since an operator last retried it
+ * @param keySuffix tells a later idempotency key of the task from its first, for which it is empty
  */
 public record Delivery(
         long taskId,
@@ -45,9 +46,10 @@ public record Delivery(
         Optional<LedgerEffect> effect,
         String relatedEffectKey,
         boolean isTest,
-        boolean isAutoRetry) {
+        boolean isAutoRetry,
+        String keySuffix) {
 
-    /** An attempt that is no automatic retry. */
+    /** An attempt under the task's first key that is no automatic retry. */
     public Delivery(
             long taskId,
             String source,
@@ -94,7 +96,8 @@ public record Delivery(
                 effect,
                 relatedEffectKey,
                 isTest,
-                false);
+                false,
+                "");
     }
 
     public Delivery withRequest(RawRequest other) {
@@ -121,6 +124,7 @@ public record Delivery(
                 effect,
                 relatedEffectKey,
                 isTest,
-                isAutoRetry);
+                isAutoRetry,
+                keySuffix);
     }
 }

@@ -133,7 +133,8 @@ public record PaymentFacts(
         RUNNING_TOTAL,
         /**
          * The whole payment is collected ({@code paid}) or not ({@code payment-reversed}) as of the event's time. A
-         * direct debit can alternate between the two under one id. The latest event counts.
+         * direct debit can alternate between the two under one id. The latest event counts. The gateway also stores
+         * the dated events of a dispute with this basis.
          */
         LATEST_STATE,
         /** The whole payment, which may be reported both as {@code captured} and as {@code paid}. It counts once. */

@@ -77,7 +77,7 @@ public record CsvConfig(
     private static final Key<Unit> UNIT =
             Key.of("csv.unit", Kinds.choice(Unit.class)).or("major");
     private static final Key<String> CURRENCY = Key.optional("csv.currency", Kinds.line(3));
-    private static final Key<Charset> CHARSET = Key.of(
+    static final Key<Charset> CHARSET = Key.of(
                     "csv.charset",
                     Kinds.text(CsvConfig::charset, Charset::name, Words.of("csv.charset.format"), "^.+$"))
             .or("UTF-8");

@@ -32,6 +32,7 @@ public record Mention(Type type, String id) {
                 .ifPresent(id -> rules.must(false, refusal(kind, id), "mention", "kind"));
         rules.throwIfBroken();
         return ids.stream()
+                .map(id -> id.equalsIgnoreCase("all") ? "all" : id)
                 .distinct()
                 .map(id -> new Mention(typeOf(kind, id).orElseThrow(), id))
                 .toList();

@@ -14,10 +14,11 @@ import tallygate.config.value.Secret;
 /**
  * Single sign-on with OpenID Connect.
  *
+ * @param issuerUrl the issuer, and any query that its discovery document needs
  * @param redirectUri exactly as registered with the identity provider
  */
 public record OidcConfig(
-        URI issuer,
+        URI issuerUrl,
         String clientId,
         Optional<Secret> clientSecret,
         URI redirectUri,
@@ -81,6 +82,14 @@ public record OidcConfig(
 
     public OidcConfig {
         scopes = List.copyOf(scopes);
+    }
+
+    public URI issuer() {
+        return URI.create(issuerUrl.toString().replaceFirst("\\?.*", ""));
+    }
+
+    public URI discoveryUrl() {
+        return URI.create(issuerUrl.toString().replaceFirst("/?(\\?|$)", "/.well-known/openid-configuration$1"));
     }
 
     private static Key<List<String>> groups(String role) {

@@ -1,5 +1,7 @@
 package tallygate.config;
 
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -48,7 +50,12 @@ public record StatementConfig(
         Map<String, String> journal) {
 
     /** How to interpret ambiguous values. */
-    public record Reading(String dateOrder, String decimalSeparator, List<String> nonPaymentKinds, String currency) {}
+    public record Reading(
+            String dateOrder,
+            String decimalSeparator,
+            List<String> nonPaymentKinds,
+            String currency,
+            Optional<Charset> charset) {}
 
     /** Whether to recover a transaction that has no webhook. */
     public enum Recover {
@@ -117,6 +124,7 @@ public record StatementConfig(
     private static final Key<Integer> FEE_FIXED =
             Key.of("statement.fee-fixed", Kinds.integer(0, 1_000_000)).or("0");
 
+    private static final Key<Charset> CHARSET = Key.optional("statement.charset", CsvConfig.CHARSET.kind());
     private static final Key<String> DATE_ORDER = Key.of(
                     "statement.date-order", Kinds.choice(List.of("auto", "day-first", "month-first")))
             .or("auto");
@@ -152,6 +160,7 @@ public record StatementConfig(
                     DISCREPANCIES_MAX,
                     FEE_PERCENT,
                     FEE_FIXED,
+                    CHARSET,
                     DATE_ORDER,
                     DECIMAL_SEPARATOR,
                     NON_PAYMENT_KINDS,
@@ -188,7 +197,9 @@ public record StatementConfig(
                 section.value(DATE_ORDER),
                 section.value(DECIMAL_SEPARATOR),
                 section.value(NON_PAYMENT_KINDS),
-                section.optional(CURRENCY).orElse(""));
+                section.optional(CURRENCY).orElse(""),
+                section.optional(CHARSET)
+                        .or(() -> csv.map(CsvConfig::charset).filter(named -> !named.equals(StandardCharsets.UTF_8))));
         Map<String, String> journal = section.one("journal", StatementConfig::journal);
         if (fees.percent().isEmpty()) {
             section.warnUnused("without fee-percent; for a flat fee write fee-percent: 0", "fee-fixed");

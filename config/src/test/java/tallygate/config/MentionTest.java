@@ -16,7 +16,7 @@ class MentionTest {
     @CsvSource(delimiter = '|', textBlock = """
         slack    | all                                            | ALL all
         slack    | [U012AB3CD, W012AB3CD, SAZ94GDB8, U012AB3CD]   | USER U012AB3CD, USER W012AB3CD, GROUP SAZ94GDB8
-        feishu   | [ou_7d8a6e6df7621556, all]                     | USER ou_7d8a6e6df7621556, ALL all
+        feishu   | [ou_7d8a6e6df7621556, ALL]                     | USER ou_7d8a6e6df7621556, ALL all
         dingtalk | [13800000000, "+852-51234567", 014728255240768] | MOBILE 13800000000, MOBILE +852-51234567, USER 014728255240768
         wecom    | [13800000000, zhang.san]                       | MOBILE 13800000000, USER zhang.san
         """)

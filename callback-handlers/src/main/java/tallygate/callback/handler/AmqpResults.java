@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -74,12 +75,17 @@ final class AmqpResults extends DefaultConsumer {
                 }
                 getChannel().basicConsume(queue, false, this);
             }
+            List<Message> batch = new ArrayList<>();
             while (getChannel().isOpen()) {
-                Message first = arrived.poll(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
-                if (first != null) {
-                    List<Message> batch = new ArrayList<>(List.of(first));
-                    arrived.drainTo(batch);
-                    settle(batch);
+                if (batch.isEmpty()) {
+                    Optional.ofNullable(arrived.poll(PAUSE.toMillis(), TimeUnit.MILLISECONDS))
+                            .ifPresent(batch::add);
+                } else {
+                    Thread.sleep(PAUSE);
+                }
+                arrived.drainTo(batch);
+                if (!batch.isEmpty()) {
+                    batch = new ArrayList<>(settle(batch));
                 }
             }
         } catch (IOException | ShutdownSignalException | InterruptedException e) {
@@ -91,23 +97,22 @@ final class AmqpResults extends DefaultConsumer {
         }
     }
 
-    private void settle(List<Message> batch) throws IOException, InterruptedException {
+    /** @return those to store again. They stay with us, since a quorum queue drops what is requeued too often. */
+    private List<Message> settle(List<Message> batch) throws IOException {
         List<Message> open =
                 batch.stream().filter(message -> !message.isAccepted()).toList();
         List<Message> again = results.acceptAll(open.stream().map(Message::body).toList()).stream()
                 .mapToObj(open::get)
                 .toList();
-        if (!again.isEmpty()) {
-            Thread.sleep(PAUSE);
+        if (again.isEmpty()) {
+            getChannel().basicAck(batch.getLast().tag(), true);
+            return again;
         }
-        for (Message message : again) {
-            getChannel().basicNack(message.tag(), false, true);
-        }
-        for (Message message : batch.reversed()) {
+        for (Message message : batch) {
             if (!again.contains(message)) {
-                getChannel().basicAck(message.tag(), true);
-                return;
+                getChannel().basicAck(message.tag(), false);
             }
         }
+        return again;
     }
 }

@@ -15,6 +15,7 @@ import java.util.Set;
 import tallygate.callback.Delivery;
 import tallygate.callback.JsonTags;
 import tallygate.callback.LedgerEffect;
+import tallygate.config.text.Decoding;
 
 /** The JSON envelope sent to receivers. Field order is fixed; fields may be added but never removed. */
 final class Envelope {
@@ -129,7 +130,7 @@ final class Envelope {
     /** The content as well-formed UTF-8 without a byte order mark or surrounding blanks; empty for forms and XML. */
     private static Optional<byte[]> asJson(byte[] content) {
         String text = new String(content, StandardCharsets.UTF_8);
-        String stripped = (text.startsWith("\uFEFF") ? text.substring(1) : text).strip();
+        String stripped = Decoding.withoutMark(text).strip();
         boolean isUnchanged = stripped.length() == text.length() && text.indexOf('\uFFFD') < 0;
         byte[] bare = isUnchanged ? content : stripped.getBytes(StandardCharsets.UTF_8);
         return isJson(bare) ? Optional.of(bare) : Optional.empty();

@@ -11,8 +11,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.Delivery;
@@ -23,13 +21,13 @@ import tallygate.callback.outbound.Called;
 import tallygate.callback.outbound.HttpCall;
 import tallygate.callback.outbound.HttpCalls;
 import tallygate.callback.outbound.HttpTarget;
+import tallygate.config.text.Decoding;
 import tallygate.signature.Header;
 
 /** Posts each task to the merchant's service and maps the response to an outcome. */
 final class HttpHandler implements NonBlockingHandler {
     private static final Logger log = LoggerFactory.getLogger(HttpHandler.class);
     private static final int RESPONSE_BYTES_MAX = 64 * 1024;
-    private static final Pattern CHARSET = Pattern.compile("(?i)charset=\"?([\\w-]+)");
 
     private final HttpConfig config;
     private final HttpTarget target;
@@ -212,11 +210,7 @@ final class HttpHandler implements NonBlockingHandler {
         if (!(result instanceof Called.Answered response)) {
             return new FailedCall(url, 0, millis, "", false);
         }
-        Charset charset = response.header("Content-Type")
-                .map(CHARSET::matcher)
-                .filter(Matcher::find)
-                .map(match -> Charset.forName(match.group(1), StandardCharsets.UTF_8))
-                .orElse(StandardCharsets.UTF_8);
+        Charset charset = Decoding.charsetOf(response.header("Content-Type").orElse(""));
         // Redact before truncating, which could otherwise leave the start of a credential.
         byte[] body = EchoedCredentials.remove(new String(response.body(), charset), config, sent)
                 .getBytes(StandardCharsets.UTF_8);
@@ -277,7 +271,9 @@ final class HttpHandler implements NonBlockingHandler {
 
     private List<Header> signature(Delivery delivery, byte[] body) {
         return signer.headers(
-                "msg_" + delivery.taskId(), tools.clock().instant().getEpochSecond(), body);
+                "msg_" + delivery.taskId() + delivery.keySuffix(),
+                tools.clock().instant().getEpochSecond(),
+                body);
     }
 
     private List<Header> commonHeaders(Delivery delivery) {

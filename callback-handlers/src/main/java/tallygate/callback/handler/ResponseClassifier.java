@@ -1,6 +1,5 @@
 package tallygate.callback.handler;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -15,6 +14,7 @@ import tallygate.callback.HtmlPage;
 import tallygate.callback.Outcome;
 import tallygate.callback.Sentence;
 import tallygate.callback.outbound.Called;
+import tallygate.config.text.Decoding;
 
 /** Maps a receiver's response to an outcome, as documented in the receiver guide. Has no side effects. */
 final class ResponseClassifier {
@@ -183,8 +183,7 @@ final class ResponseClassifier {
 
     /** Legacy scripts print byte order marks and line breaks around their response. */
     static String trimmedBody(Called.Answered answer) {
-        String text = new String(answer.body(), StandardCharsets.UTF_8);
-        return (text.startsWith("\uFEFF") ? text.substring(1) : text).strip();
+        return Decoding.utf8(answer.body()).strip();
     }
 
     private static boolean hasHeaderValue(Called.Answered answer, String header, String word) {

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tallygate.callback.HtmlPage;
+import tallygate.config.text.Decoding;
 
 /**
  * What a response's body says about its result, without the messages, times, ids and data that differ from one response
@@ -87,7 +88,8 @@ public record ResponseForm(String text, Meaning meaning) {
     public static ResponseForm of(byte[] body, Collection<String> sent) {
         String text = new String(body, StandardCharsets.UTF_8);
         if (body.length <= LONG_TEXT && text.indexOf('\uFFFD') >= 0) {
-            // Older Chinese shops write GBK.
+            // Older Chinese shops write GBK, whatever their Content-Type says. Undecoded, their words for success and
+            // failure would have one form. Learnt forms are stored, so this reading must not change.
             text = new String(body, Charset.forName("GB18030"));
         }
         return of(text, sent);
@@ -95,7 +97,7 @@ public record ResponseForm(String text, Meaning meaning) {
 
     /** The same for a decoded body, which may be cut off. */
     public static ResponseForm of(String body, Collection<String> sent) {
-        String text = (body.startsWith("\uFEFF") ? body.substring(1) : body).strip();
+        String text = Decoding.withoutMark(body).strip();
         if (text.isEmpty()) {
             return EMPTY;
         }

@@ -14,6 +14,7 @@ import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
 import tallygate.callback.provider.read.UnreadableException;
+import tallygate.config.text.Decoding;
 
 /** Maps a participant's HTTP response to a reply, as documented in the saga guide. Has no side effects. */
 final class ParticipantResponses {
@@ -31,9 +32,7 @@ final class ParticipantResponses {
      * Applies the participant's {@code success-when}. A 202 still means "running" if only the range 2xx includes it.
      */
     static Reply ofSend(Called.Answered answer, HttpConfig.SuccessWhen success) {
-        String body = new String(answer.body(), StandardCharsets.UTF_8)
-                .replaceFirst("^\uFEFF", "")
-                .strip();
+        String body = Decoding.utf8(answer.body()).strip();
         boolean isRunning = answer.status() == 202 && success.statuses().contains(299);
         if (!isRunning
                 && success.statuses().contains(answer.status())
@@ -106,9 +105,7 @@ final class ParticipantResponses {
 
     /** Includes the participant's reason, if it gives one: {@code {"reason": "sold out"}}. */
     private static Sentence reason(Sentence description, Called.Answered answer) {
-        String reason = JsonReader.readOrNothing(
-                        new String(answer.body(), StandardCharsets.UTF_8).replaceFirst("^\uFEFF", ""))
-                .scalarAt("/reason");
+        String reason = JsonReader.readOrNothing(Decoding.utf8(answer.body())).scalarAt("/reason");
         return reason.isEmpty()
                 ? description
                 : description.append(Sentence.verbatim(" " + reason.substring(0, Math.min(200, reason.length()))));

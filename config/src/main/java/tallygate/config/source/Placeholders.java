@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tallygate.config.text.Decoding;
 
 /**
  * Resolves {@code ${env:NAME}} and {@code ${file:PATH}} in all values. A doubled dollar sign escapes a placeholder.
@@ -153,7 +154,7 @@ public final class Placeholders {
         if (value == null) {
             throw new UnavailableException("the environment variable " + name + " is not set");
         }
-        return withoutByteOrderMark(value);
+        return Decoding.withoutMark(value);
     }
 
     private String file(String name) throws UnavailableException {
@@ -167,7 +168,7 @@ public final class Placeholders {
             if (bytes.length > FILE_BYTES_MAX) {
                 throw new UnavailableException("the file " + file + " has more than " + FILE_BYTES_MAX + " bytes");
             }
-            return withoutByteOrderMark(withoutLastNewline(decode(bytes)));
+            return Decoding.withoutMark(withoutLastNewline(decode(bytes)));
         } catch (InvalidPathException e) {
             throw new UnavailableException("${file:" + name + "} does not name a file");
         } catch (NoSuchFileException e) {
@@ -194,10 +195,6 @@ public final class Placeholders {
                 .newDecoder()
                 .decode(ByteBuffer.wrap(bytes))
                 .toString();
-    }
-
-    private static String withoutByteOrderMark(String text) {
-        return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }
 
     private static String withoutLastNewline(String text) {

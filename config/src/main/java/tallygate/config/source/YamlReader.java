@@ -9,6 +9,7 @@ import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import tallygate.config.text.Decoding;
 
 /** Parses YAML 1.2 into a tree with line numbers. Scalars stay strings until a key gives them a type. */
 public final class YamlReader {
@@ -38,7 +39,7 @@ public final class YamlReader {
 
     /** Reads text that is a document of its own, as {@link #read(byte[], Problems)}. */
     public static Node read(String text, Problems problems) {
-        String source = text.startsWith("\uFEFF") ? text.substring(1) : text;
+        String source = Decoding.withoutMark(text);
         var settings = LoadSettings.builder()
                 .setCodePointLimit(BYTES_MAX)
                 .setUseMarks(true)

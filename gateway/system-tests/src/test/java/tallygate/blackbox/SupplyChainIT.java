@@ -47,6 +47,7 @@ class SupplyChainIT {
             "EPL-2.0",
             "MIT",
             "MIT-0",
+            "Mozilla Public License Version 1.1",
             "MPL 2.0",
             "MPL-2.0",
             "Public Domain",

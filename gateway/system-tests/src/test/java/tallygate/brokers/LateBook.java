@@ -13,6 +13,7 @@ import tallygate.callback.handler.LateResults;
 /** A stub store that records late results or simulates an outage. */
 final class LateBook implements LateResults {
     final Map<Long, Outcome> settled = new ConcurrentHashMap<>();
+    final AtomicInteger refusals = new AtomicInteger();
     volatile boolean isAway;
 
     volatile boolean isPaused;
@@ -33,6 +34,7 @@ final class LateBook implements LateResults {
     @Override
     public Taken settle(long taskId, OptionalInt handOut, Outcome outcome) {
         if (isAway) {
+            refusals.incrementAndGet();
             return Taken.AGAIN_LATER;
         }
         return settled.putIfAbsent(taskId, outcome) == null ? Taken.APPLIED : Taken.NOT_OURS;

@@ -177,6 +177,25 @@ class RabbitMqTest {
         await().atMost(SOON).until(() -> channel.messageCount(queue + ".results") == 0);
     }
 
+    /** From RabbitMQ 4.0, a quorum queue has a limit of 20 deliveries by default. */
+    @Test
+    void keepsAResultThroughAnOutageThatOutlastsTheQueuesDeliveryLimit() throws Exception {
+        Channel channel = channel();
+        String results = queue + ".results";
+        channel.queueDeclare(results, true, false, false, Map.of("x-queue-type", "quorum", "x-delivery-limit", 1));
+        channel.queueDeclare(queue, true, false, false, Map.of());
+        channel.exchangeDeclare("x." + queue, "direct", true);
+        channel.queueBind(queue, "x." + queue, queue);
+        Handler handler = handler(server.orElseThrow().uri(), result(Duration.ofMillis(50)), false);
+        assertThat(handler.handle(BrokerDeliveries.of(42, 1))).isInstanceOf(Outcome.Unknown.class);
+        late.isAway = true;
+        ConsumerSide.tell(channel, channel.basicGet(queue, true).getProps(), "\"result\":\"done\"");
+        await().atMost(SOON).until(() -> late.refusals.get() > 2);
+        late.isAway = false;
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(late.settled.get(42L)).isInstanceOf(Outcome.Done.class));
+    }
+
     @Test
     void leavesResultsUnreadWhilePaused() throws Exception {
         late.isPaused = true;

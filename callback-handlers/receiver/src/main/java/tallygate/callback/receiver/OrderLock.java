@@ -1,21 +1,21 @@
 package tallygate.callback.receiver;
 
-import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLTransactionRollbackException;
 import java.util.Arrays;
 import tallygate.callback.guard.EffectGuard;
 
 /**
  * Locks one receiver's order until the transaction ends. An empty order takes no lock.
  *
- * <p>PostgreSQL has advisory locks for this. In MySQL, a named lock outlasts the transaction, and {@code FOR UPDATE}
- * needs a grant that the shop may not have given. So the lock is a row of {@code applied_effect}: the order's
- * deliveries are numbered from 0, and each inserts the first free number. That insert waits for a transaction that
- * holds the number, and does not fix the snapshot as a read would.
+ * <p>The lock is a row of {@code applied_effect}: the order's deliveries are numbered from 0, and each inserts the first
+ * free number. That insert waits for a transaction that holds the number. Whoever then cannot see the previous number
+ * has a snapshot from before the lock, and must begin again. An advisory lock would not show that, MySQL's named lock
+ * outlasts the transaction, and {@code FOR UPDATE} needs a grant that the shop may not have given.
  *
  * <p>If that transaction rolls back, InnoDB lets two waiting inserts deadlock. {@link #enterQueue} avoids that.
  */
@@ -30,7 +30,6 @@ final class OrderLock {
     private final EffectGuard guard;
     private final Connection transaction;
     private final String prefix;
-    private final boolean isAdvisory;
     private final boolean isInnoDb;
     private final boolean isRow;
 
@@ -43,8 +42,7 @@ final class OrderLock {
         this.guard = guard;
         this.transaction = transaction;
         this.prefix = digest;
-        this.isAdvisory = !digest.isEmpty() && product.equals("PostgreSQL");
-        this.isRow = !digest.isEmpty() && !isAdvisory;
+        this.isRow = !digest.isEmpty();
         this.isInnoDb = product.equals("MySQL") || product.equals("MariaDB");
     }
 
@@ -57,7 +55,6 @@ final class OrderLock {
      */
     boolean beginWith(String... keys) throws SQLException {
         if (!isRow) {
-            take();
             return guard.beginWith(transaction, keys);
         }
         return beginAt(0, keys) || beginAt(1, keys);
@@ -70,24 +67,25 @@ final class OrderLock {
     }
 
     void take() throws SQLException {
-        if (isAdvisory) {
-            try (PreparedStatement lock = transaction.prepareStatement("SELECT pg_advisory_xact_lock(?)")) {
-                lock.setLong(1, new BigInteger(prefix.substring(prefix.indexOf(':') + 1), 16).longValue());
-                lock.execute();
-            }
-        }
         while (isRow && !guard.add(transaction, row(number))) {
-            number = isInnoDb && number == TRIED_NUMBERS_MAX ? lastNumber() + 1 : number + 1;
+            number = number == (isInnoDb ? TRIED_NUMBERS_MAX : 0) ? lastNumber() + 1 : number + 1;
+        }
+        // Unlike InnoDB, PostgreSQL fixes a repeatable snapshot with the insert, before that waits.
+        if (!isInnoDb) {
+            checkSawPrevious();
         }
     }
 
-    /** A locking read, which fixes no snapshot. The row after the numbers keeps its gap lock from other orders. */
+    /** In InnoDB a locking read, which fixes no snapshot. A row after the numbers keeps its gap lock from other orders. */
     private long lastNumber() throws SQLException {
         String end = prefix + ":end";
-        guard.add(transaction, end);
+        if (isInnoDb) {
+            guard.add(transaction, end);
+        }
         try (PreparedStatement last = transaction.prepareStatement(
                 "SELECT idempotency_key FROM applied_effect WHERE idempotency_key >= ? AND idempotency_key < ?"
-                        + " ORDER BY idempotency_key DESC LIMIT 1 LOCK IN SHARE MODE")) {
+                        + " ORDER BY idempotency_key DESC" + (isInnoDb ? " LIMIT 1 LOCK IN SHARE MODE" : ""))) {
+            last.setMaxRows(1);
             last.setBytes(1, row(number).getBytes(StandardCharsets.UTF_8));
             last.setBytes(2, end.getBytes(StandardCharsets.UTF_8));
             try (ResultSet rows = last.executeQuery()) {
@@ -110,8 +108,10 @@ final class OrderLock {
      */
     void checkSawPrevious() throws SQLException {
         if (number > 0 && !guard.isApplied(transaction, row(number - 1))) {
-            throw new SQLException("the transaction read before its order was locked, and has missed another delivery"
-                    + " of that order. Read only inside the booking");
+            throw new SQLTransactionRollbackException(
+                    "the transaction's snapshot lacks another delivery of this order, so this one must be retried."
+                            + " Read only inside the booking, and on PostgreSQL prefer READ COMMITTED",
+                    "40001");
         }
     }
 
@@ -129,6 +129,11 @@ final class OrderLock {
         }
     }
 
+    /** Whether the SQL state is of class 40, such as a deadlock. The transaction can then begin again. */
+    static boolean isRollback(SQLException e) {
+        return String.valueOf(e.getSQLState()).startsWith("40");
+    }
+
     private boolean callOnName(String sql) throws SQLException {
         try (PreparedStatement call = transaction.prepareStatement(sql)) {
             call.setString(1, prefix.substring(0, NAME_CHARS_MAX));
@@ -136,8 +141,7 @@ final class OrderLock {
                 return rows.next() && rows.getInt(1) == 1;
             }
         } catch (SQLException e) {
-            // Class 40 is "transaction rollback".
-            if (String.valueOf(e.getSQLState()).startsWith("40")) {
+            if (isRollback(e)) {
                 throw e;
             }
             return false;

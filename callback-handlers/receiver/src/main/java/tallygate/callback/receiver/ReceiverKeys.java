@@ -24,8 +24,7 @@ import tallygate.callback.guard.Once;
  * <p>The table also holds the rows of {@link OrderLock}, which earlier releases ignore.
  */
 public final class ReceiverKeys {
-    private static final int MYSQL_DEADLOCK = 1213;
-    private static final int DEADLOCKS_MAX = 10;
+    private static final int RESTARTS_MAX = 32;
 
     private final EffectGuard guard = EffectGuard.on("applied_effect");
     private final String name;
@@ -59,7 +58,7 @@ public final class ReceiverKeys {
     private boolean beginLocked(Connection transaction, String key, String order, boolean sharesLast)
             throws SQLException {
         String own = digest("booked", name, key);
-        for (int deadlocks = 0; ; deadlocks++) {
+        for (int restarts = 0; ; restarts++) {
             OrderLock lock = lock(transaction, order);
             try {
                 if (sharesLast ? lock.beginWith(own) : lock.beginWith(own, digest("marker", "", key), key)) {
@@ -68,8 +67,8 @@ public final class ReceiverKeys {
                 lock.take();
                 return guard.add(transaction, own) && (sharesLast || finish(transaction, key));
             } catch (SQLException e) {
-                // Two that wait for a transaction that rolls back deadlock. Nothing is lost by beginning again.
-                if (e.getErrorCode() != MYSQL_DEADLOCK || deadlocks == DEADLOCKS_MAX) {
+                // Waiting for the lock can end in a deadlock or a stale snapshot. Nothing is lost by beginning again.
+                if (!OrderLock.isRollback(e) || restarts == RESTARTS_MAX) {
                     throw e;
                 }
                 transaction.rollback();

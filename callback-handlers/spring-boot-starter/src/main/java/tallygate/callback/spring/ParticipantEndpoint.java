@@ -2,16 +2,11 @@ package tallygate.callback.spring;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
-import java.time.ZoneId;
-import java.time.temporal.TemporalAccessor;
-import java.time.temporal.TemporalAmount;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.http.HttpStatus;
@@ -24,18 +19,15 @@ import tallygate.callback.receiver.FinalFailure;
 /** Serves one {@link SagaParticipant} behind the guard table. */
 final class ParticipantEndpoint {
     private static final Log log = LogFactory.getLog(ParticipantEndpoint.class);
-    /** Dates and times become ISO 8601 text. Spring Boot 4 does not bring Jackson 2's module for them. */
-    private static final ObjectMapper JSON = new ObjectMapper()
-            .registerModule(new SimpleModule()
-                    .addSerializer(TemporalAccessor.class, ToStringSerializer.instance)
-                    .addSerializer(TemporalAmount.class, ToStringSerializer.instance)
-                    .addSerializer(ZoneId.class, ToStringSerializer.instance));
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Guard guard = new Guard();
     private final SagaParticipant participant;
     private final Transactions transactions;
+    private final ResultWriter results;
 
-    ParticipantEndpoint(SagaParticipant participant, Transactions transactions) {
+    ParticipantEndpoint(SagaParticipant participant, Transactions transactions, ResultWriter results) {
+        this.results = results;
         this.participant = participant;
         this.transactions = transactions;
     }
@@ -132,7 +124,7 @@ final class ParticipantEndpoint {
         try {
             attempt.call().run(connection, status, () -> {
                 Object result = participant.perform(request);
-                json.append(result == null ? "" : JSON.valueToTree(result).toString());
+                json.append(result == null ? "" : results.write(result));
                 status.flush();
                 return true;
             });

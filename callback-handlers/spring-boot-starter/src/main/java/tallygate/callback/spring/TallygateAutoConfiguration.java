@@ -53,8 +53,8 @@ public class TallygateAutoConfiguration {
         }
         for (SagaParticipant participant :
                 beans.getBeansOfType(SagaParticipant.class).values()) {
-            var endpoint =
-                    new ParticipantEndpoint(participant, Transactions.of(beans, participant.transactionManagerName()));
+            var endpoint = new ParticipantEndpoint(
+                    participant, Transactions.of(beans, participant.transactionManagerName()), ResultWriter.of(beans));
             routes.add(participant.path(), (headers, body) -> endpoint.respond(body));
             routes.add(participant.path() + "/undo", (headers, body) -> endpoint.respond(body));
         }

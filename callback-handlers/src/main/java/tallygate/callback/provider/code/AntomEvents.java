@@ -120,6 +120,11 @@ final class AntomEvents {
                 .amount(notification.scalarAt(amount + "/value"), AMOUNTS, notification.scalarAt(amount + "/currency"))
                 .occurredAt(Moments.iso(
                         notification.firstScalar("/disputeJudgedTime", "/disputeAcceptTime", "/disputeTime")));
+        String judged = notification.scalarAt("/disputeJudgedTime");
+        if (!judged.isEmpty()) {
+            // A dispute may be judged in the same way again.
+            draft.replaceId(String.join(":", id, step, result, judged));
+        }
         if (notification.scalarAt("/disputeType").equals("RETRIEVAL_REQUEST")) {
             draft.movesNoMoneyIf(true);
         } else if (step.equals("DISPUTE_ACCEPTED") || result.equals("ACCEPT_BY_MERCHANT")) {
@@ -128,7 +133,7 @@ final class AntomEvents {
             draft.reversal(EffectKind.CHARGEBACK_REVERSED, EffectKind.CHARGED_BACK, id)
                     .announces(Announcement.Direction.NOTHING, id);
         } else {
-            draft.movesNoMoneyIf(OPEN_DISPUTE.contains(step));
+            draft.booksOutcomes().movesNoMoneyIf(OPEN_DISPUTE.contains(step));
         }
     }
 

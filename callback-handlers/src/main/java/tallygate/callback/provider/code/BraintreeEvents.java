@@ -127,7 +127,7 @@ final class BraintreeEvents {
                         isWon && !won.matches("[0.]*") ? won : textOr(dispute, "amount-disputed", "amount"),
                         AMOUNTS,
                         dispute.textAt("currency-iso-code"));
-        draft.movesNoMoneyIf(kind.equals("dispute_disputed") || kind.equals("dispute_under_review"));
+        draft.booksOutcomes().movesNoMoneyIf(kind.equals("dispute_disputed") || kind.equals("dispute_under_review"));
         if (dispute.textAt("kind").equalsIgnoreCase("retrieval")) {
             draft.movesNoMoneyIf(true);
             return;

@@ -25,7 +25,11 @@ final class PayPalEvents {
     private static final Set<String> COMPLETED = Set.of("", "completed", "partially_refunded", "refunded");
 
     private static final Set<String> SELLER_WON =
-            Set.of("RESOLVED_SELLER_FAVOUR", "RESOLVED_SELLER_FAVOR", "CANCELED_BY_BUYER");
+            Set.of("RESOLVED_SELLER_FAVOUR", "RESOLVED_SELLER_FAVOR", "CANCELED_BY_BUYER", "DENIED");
+
+    /** Money for the buyer arrives as a separate refund or reversal event. */
+    private static final Set<String> BUYER_WON =
+            Set.of("RESOLVED_BUYER_FAVOUR", "RESOLVED_BUYER_FAVOR", "ACCEPTED", "NONE");
 
     /** The rank of PayPal's own order id, after the shop's references. */
     private static final int PAYPAL_ORDER_RANK = 5;
@@ -119,9 +123,8 @@ final class PayPalEvents {
                 draft.effect(EffectKind.CHARGED_BACK, status.equals("reversed") ? id : ifCompleted);
             case "CUSTOMER.DISPUTE.RESOLVED" -> {
                 String outcome = resource.scalarAt("/dispute_outcome/outcome_code");
-                // Money for the buyer arrives as a separate refund or reversal event. RESOLVED_WITH_PAYOUT does not
-                // say who was paid, so it is reported to an operator.
-                draft.movesNoMoneyIf(!outcome.equals("RESOLVED_WITH_PAYOUT"));
+                // RESOLVED_WITH_PAYOUT does not say who was paid, so it is reported like an unknown outcome.
+                draft.booksOutcomes().movesNoMoneyIf(BUYER_WON.contains(outcome) || SELLER_WON.contains(outcome));
                 if (SELLER_WON.contains(outcome)) {
                     // The dispute does not name its chargeback, and there may be none. "*" matches any earlier one.
                     draft.effect(EffectKind.CHARGEBACK_REVERSED, id)

@@ -3,7 +3,6 @@ package tallygate.callback.provider.query;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import tallygate.callback.provider.read.JsonSlice;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.UnreadableException;
+import tallygate.config.text.Decoding;
 import tallygate.signature.SignatureMaker;
 import tallygate.signature.SignatureVerifier;
 import tallygate.signature.WireText;
@@ -27,8 +27,8 @@ import tallygate.signature.WireText;
  * raw bytes of its result node. {@code sign_type} is signed in requests but not in notifications.
  */
 final class AlipayApi {
-    /** Alipay's codes for a missing parameter, an invalid parameter, an unmet condition and a missing permission. */
-    static final Set<String> CREDENTIAL_ERRORS = Set.of("40001", "40002", "40003", "40006");
+    /** Alipay's codes for a bad token, a missing or invalid parameter, an unmet condition and a missing permission. */
+    static final Set<String> CREDENTIAL_ERRORS = Set.of("20001", "40001", "40002", "40003", "40006");
 
     /** The SDK signs it and sends it in the body, like the other parameters. */
     static final String AUTH_TOKEN = "app_auth_token";
@@ -100,7 +100,9 @@ final class AlipayApi {
      */
     Optional<byte[]> signedNode(ApiResult.Response response, String node) throws UnreadableException {
         // Run the strict parser first, to reject duplicate names.
-        Charset charset = charset(response);
+        Charset declared = charset(response);
+        // ISO 8859-1 keeps every byte, so that the signature also verifies if the text is not valid UTF-8.
+        Charset charset = declared.equals(StandardCharsets.UTF_8) ? StandardCharsets.ISO_8859_1 : declared;
         byte[] utf8 = recode(response.body(), charset, StandardCharsets.UTF_8);
         String sign = JsonReader.read(utf8).scalarAt("/sign");
         Optional<byte[]> content = JsonSlice.member(utf8, node);
@@ -110,7 +112,7 @@ final class AlipayApi {
         }
         byte[] signed = recode(content.get(), StandardCharsets.UTF_8, charset);
         boolean isVerified = verifiers.stream().anyMatch(v -> v.verify(signed, signature.get()));
-        return isVerified ? content : Optional.empty();
+        return isVerified ? Optional.of(recode(signed, declared, StandardCharsets.UTF_8)) : Optional.empty();
     }
 
     /** The error in a response whose signature is absent or wrong. It is for diagnosis only. */
@@ -136,9 +138,7 @@ final class AlipayApi {
 
     /** Errors come in GBK even if UTF-8 was requested. */
     private static Charset charset(ApiResult.Response response) {
-        boolean isUtf8 =
-                Arrays.equals(response.body(), recode(response.body(), StandardCharsets.UTF_8, StandardCharsets.UTF_8));
-        return isUtf8 ? StandardCharsets.UTF_8 : Charset.forName("GBK");
+        return Decoding.charsetOf(response.header("Content-Type"));
     }
 
     private static byte[] recode(byte[] bytes, Charset from, Charset to) {

@@ -1,6 +1,5 @@
 package tallygate.callback.provider.query;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,7 +11,6 @@ import tallygate.callback.PaymentFacts;
 import tallygate.callback.Sentence;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
-import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
 import tallygate.callback.provider.read.UnreadableException;
@@ -77,8 +75,7 @@ final class AuthorizeNetQuery implements StateQuery {
     }
 
     private static Found read(ApiResult.Response response, PaymentEvent webhook) throws UnreadableException {
-        // Responses begin with a byte order mark.
-        JsonValue details = JsonReader.read(new String(response.body(), StandardCharsets.UTF_8).replace("\uFEFF", ""));
+        JsonValue details = response.json();
         String id = webhook.providerTxnId();
         // The signed webhook proves that the transaction exists, so "not found" is retried too.
         if (!details.scalarAt("/transaction/transId").equals(id)) {

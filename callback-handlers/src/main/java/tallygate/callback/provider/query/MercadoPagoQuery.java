@@ -161,9 +161,12 @@ final class MercadoPagoQuery implements StateQuery {
         }
         if (status.equals("charged_back")) {
             drafts.add(dispute(payment, "charged_back", unrefunded).effect(EffectKind.CHARGED_BACK, id));
-            if (payment.scalarAt("/status_detail").equals("reimbursed")) {
-                drafts.add(dispute(payment, "reimbursed", unrefunded)
+            String outcome = payment.scalarAt("/status_detail");
+            if (outcome.equals("reimbursed")) {
+                drafts.add(decision(payment, outcome, unrefunded)
                         .reversal(EffectKind.CHARGEBACK_REVERSED, EffectKind.CHARGED_BACK, id));
+            } else if (outcome.equals("settled")) {
+                drafts.add(decision(payment, outcome, unrefunded).effect(EffectKind.CHARGED_BACK, id));
             }
         } else if (status.equals("refunded") && unrefunded > 0) {
             // The listed refunds do not add up to the payment, so the rest is reported.
@@ -202,6 +205,13 @@ final class MercadoPagoQuery implements StateQuery {
                 .effectIf(isApproved(refund), EffectKind.REFUNDED, id)
                 .movesNoMoneyIf(status.matches("in_process|pending") || ENDED.contains(status))
                 .occurredAt(Moments.iso(refund.scalarAt("/date_created")));
+    }
+
+    /** A dispute may be decided in the same way again, so the time is part of the id. */
+    private static EventDraft decision(JsonValue payment, String outcome, long amountMinor) {
+        return dispute(payment, outcome, amountMinor)
+                .replaceId(String.join(
+                        ":", "chargeback", payment.scalarAt("/id"), outcome, payment.scalarAt("/date_last_updated")));
     }
 
     private static EventDraft dispute(JsonValue payment, String status, long amountMinor) {

@@ -54,6 +54,7 @@ public final class EventDraft {
     private String formerEffectKey = "";
     private boolean movesNoMoney;
     private boolean booksMoney = true;
+    private boolean booksOutcomes;
     private Optional<Direction> announced = Optional.empty();
     private String denied = "";
     private String announcedReference = "";
@@ -200,6 +201,12 @@ public final class EventDraft {
     /** Whether the event has an effect that counts on its own, so that it has nothing more to announce. */
     public boolean isPlainEffect() {
         return effect.isPresent() && reverses.isEmpty() && amountMinor.orElse(0) >= 0;
+    }
+
+    /** For a provider whose won disputes are booked. An undeclared event of a dispute may then be one that returns money. */
+    public EventDraft booksOutcomes() {
+        booksOutcomes = true;
+        return this;
     }
 
     /** For a provider whose payments are never booked: only its refunds and disputes announce money. */
@@ -388,6 +395,9 @@ public final class EventDraft {
         }
         if (movesNoMoney || OTHER_BUSINESS.contains(bizType)) {
             return Direction.NOTHING;
+        }
+        if (booksOutcomes && bizType.equals("dispute")) {
+            return Direction.UNKNOWN;
         }
         if (bizType.equals("refund") || bizType.equals("dispute") || isNegative) {
             return Direction.OUT;

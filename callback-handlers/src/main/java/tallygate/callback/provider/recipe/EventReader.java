@@ -7,6 +7,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import tallygate.callback.Announcement;
+import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.Judgement;
@@ -294,6 +295,9 @@ final class EventReader {
         draft.movesNoMoneyIf(Condition.anyMatches(rule.noMovement(), scope));
         if (rule.effects().isEmpty()) {
             draft.booksNoMoney();
+        }
+        if (rule.effects().stream().anyMatch(effect -> effect.kind().equals(EffectKind.CHARGEBACK_REVERSED.code()))) {
+            draft.booksOutcomes();
         }
     }
 

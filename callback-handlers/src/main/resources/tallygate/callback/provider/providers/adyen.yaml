@@ -64,7 +64,7 @@ events:
     - { when: { "event:type": "CANCEL_OR_REFUND", "event:status": "true", "item:/additionalData/modification.action": "refund" }, kind: refunded, reference: "event:transaction" }
     - { when: { "event:type": "CANCEL_OR_REFUND", "event:status": "true", "key:capture": "automatic" }, kind: payment-reversed, reference: "event:payment", reverses: "paid:{event:payment}" }
     - { when: { "event:type": ["REFUND_FAILED", "REFUNDED_REVERSED"], "event:status": "true" }, kind: refund-reversed, reference: "event:transaction", reverses: "refunded:{event:transaction}" }
-    # All events of one dispute share its pspReference.
+    # With the setting that the page names, all events of one dispute share its pspReference.
     - { when: { "event:type": "CHARGEBACK", "event:status": "true" }, kind: charged-back, reference: "event:transaction" }
     - { when: { "event:type": "CHARGEBACK_REVERSED", "event:status": "true" }, kind: chargeback-reversed, reference: "event:transaction" }
     - { when: { "event:type": "SECOND_CHARGEBACK", "event:status": "true" }, kind: charged-back, reference: "{event:transaction}:second" }
@@ -111,8 +111,8 @@ page:
   key-book-recaptures-zh: "true 表示为失败请款的重试入账，它与重发仅靠未签名的 reason 区分；默认 false"
   key-secrets-zh: "webhook 的 HMAC 密钥，64 位十六进制；新密钥生效期间请保留旧密钥"
   retries-for: 30d
-  dashboard-en: Customer Area › Developers › Webhooks › Standard webhook, JSON; generate the HMAC key there.
-  dashboard-zh: 在 Customer Area › Developers › Webhooks 中添加 Standard webhook（JSON），并在其中生成 HMAC 密钥。
+  dashboard-en: Customer Area › Developers › Webhooks › Standard webhook, JSON; generate the HMAC key there. Under Additional settings, turn on "Include the originalReference for CHARGEBACK_REVERSED events", or two won disputes of one payment count as one.
+  dashboard-zh: 在 Customer Area › Developers › Webhooks 中添加 Standard webhook（JSON），并在其中生成 HMAC 密钥。请在 Additional settings 中开启“Include the originalReference for CHARGEBACK_REVERSED events”，否则同一笔支付的两次胜诉只算一次。
   retries-en: three times at once, then after 2, 5, 10, 15, 30 minutes, 1, 2, 4, 8 hours and every 8 hours, for 30 days; the earliest event first, the next only after it succeeded
   retries-zh: 先立即重试三次，之后间隔 2、5、10、15、30 分钟，1、2、4、8 小时，再每 8 小时一次，最长 30 天；最早的事件优先，成功后才发送下一个
   proven-en: tested against adyen-java-api-library

@@ -34,8 +34,8 @@ events:
     - { when: { "event:type": ["refund.succeeded", "refund.settled"] }, kind: refunded, reference: "event:transaction" }
     - { when: { "event:type": "refund.failed" }, kind: refund-reversed, reference: "event:transaction", reverses: "refunded:{event:transaction}" }
     # The amount is withdrawn when the dispute reaches the chargeback stage.
-    - { when: { "event:type": ["*dispute.won", "*dispute.reversed"] }, kind: chargeback-reversed, reference: "event:transaction", reverses: "charged-back:{event:transaction}" }
-    - { when: { "event:type": ["payment_dispute.*", "dispute.*"], "json:/data/object/stage": [CHARGEBACK, PRE_ARBITRATION, ARBITRATION] }, kind: charged-back, reference: "event:transaction" }
+    - { when: { "event:type": ["*dispute.won", "*dispute.reversed", dispute.dispute_reversed] }, kind: chargeback-reversed, reference: "event:transaction", reverses: "charged-back:{event:transaction}" }
+    - { when: { "event:type": ["*dispute.requires_response", "*dispute.challenged", "*dispute.pending_*", "*dispute.accepted", "*dispute.expired", "*dispute.lost", "dispute.dispute_*_by_merchant"], "json:/data/object/stage": [CHARGEBACK, PRE_ARBITRATION, ARBITRATION] }, kind: charged-back, reference: "event:transaction" }
     - { when: { "event:type": "*dispute.accepted", "json:/data/object/stage": PRE_CHARGEBACK }, kind: charged-back, reference: "event:transaction" }
   merchant: json:/account_id
   payment: ["json:/data/object/payment_intent_id", "json:/data/object/latest_successful_payment_intent_id", "event:transaction"]

@@ -33,7 +33,7 @@ events:
     - { when: { "json:/type": payment_captured }, kind: captured, reference: "json:/data/action_id" }
     - { when: { "json:/type": payment_refunded }, kind: refunded, reference: "json:/data/action_id" }
     - { when: { "event:type": "payment_returned" }, kind: payment-reversed, reference: ["json:/data/action_id", "json:/data/id"], reverses: "text:captured:*" }
-    - { when: { "event:type": ["dispute_received", "dispute_evidence_required", "dispute_lost", "dispute_accepted", "dispute_expired"] }, kind: charged-back, reference: "event:transaction" }
+    - { when: { "event:type": ["dispute_received", "dispute_evidence_required", "dispute_lost", "dispute_accepted", "dispute_expired", "dispute_arbitration_lost"] }, kind: charged-back, reference: "event:transaction" }
     - { when: { "event:type": dispute_resolved, "json:/data/resolved_reason": rapid_dispute_resolution }, kind: charged-back, reference: "event:transaction" }
     - { when: { "event:type": ["dispute_won", "dispute_canceled", "dispute_resolved", "dispute_arbitration_won"] }, kind: chargeback-reversed, reference: "event:transaction", reverses: "charged-back:{event:transaction}" }
   payment: ["json:/data/payment_id", "json:/data/id"]
@@ -42,9 +42,9 @@ events:
   announces:
     - { when: { "event:type": payment_returned }, money: out }
   restates:
-    - { when: { "event:type": [dispute_lost, dispute_accepted, dispute_expired] }, value: "json:/data/date", unit: iso }
+    - { when: { "event:type": [dispute_lost, dispute_accepted, dispute_expired, dispute_arbitration_lost] }, value: "json:/data/date", unit: iso }
   no-movement:
-    - { "event:type": ["dispute_evidence_*", "dispute_arbitration_lost", "dispute_arbitration_sent_to_scheme"] }
+    - { "event:type": ["dispute_evidence_*", "dispute_arbitration_sent_to_scheme"] }
     - { "event:type": [payment_declined, payment_pending, payment_expired, payment_canceled, payment_voided, payment_void_declined, payment_capture_declined, payment_capture_pending, payment_refund_declined, payment_refund_pending, "payment_authorization_increment*", payment_authentication_failed, payment_retry_scheduled, payment_compliance_review, "card_*", "authentication_*", fraud_reported, "source_*", "network_token_*", "report_*", "reports_*", "entity_*", "sub_entity_*", "vmss_*", "match_*"] }
 
 samples:
@@ -56,7 +56,7 @@ page:
   support: lifecycle
   refunds: booked
   chargebacks: booked
-  subscribe: "payment_approved, payment_captured, payment_refunded, payment_returned, dispute_received, dispute_evidence_required, dispute_lost, dispute_accepted, dispute_expired, dispute_won, dispute_canceled, dispute_resolved, dispute_arbitration_won"
+  subscribe: "payment_approved, payment_captured, payment_refunded, payment_returned, dispute_received, dispute_evidence_required, dispute_lost, dispute_accepted, dispute_expired, dispute_won, dispute_canceled, dispute_resolved, dispute_arbitration_won, dispute_arbitration_lost"
   booking-en: "An order is paid by `payment_captured`, which is also sent for automatic captures. Rapid Dispute Resolution pays the buyer back, so it counts as a chargeback. Other resolved disputes count as won."
   booking-zh: "订单按 `payment_captured` 入账，自动请款也会发送该事件。快速争议解决（RDR）会把款项退给买家，因此记为拒付；其他自动解决的拒付视为胜诉。"
   key-secrets-zh: "工作流中 webhook 的签名密钥"

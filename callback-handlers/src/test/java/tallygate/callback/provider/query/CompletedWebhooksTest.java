@@ -3,6 +3,7 @@ package tallygate.callback.provider.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,6 +84,25 @@ class CompletedWebhooksTest {
                 "/v1/chargebacks/33",
                 "{\"id\":\"33\",\"payments\":[11],\"amount\":40,\"currency\":\"BRL\"}"));
         return api.bound("mercadopago", Map.of("secrets", "s3cret", "access-token", "APP_USR-1", "merchant-id", "5"));
+    }
+
+    @Test
+    void eachDecisionOfAMercadoPagoDisputeIsAnEventOfItsOwn() throws InterruptedException {
+        List<PaymentEvent> decisions = new ArrayList<>();
+        for (String outcome : List.of("reimbursed", "settled", "reimbursed")) {
+            BoundProvider provider = mercadoPago("""
+                "status":"charged_back","status_detail":"%s","date_last_updated":"2026-06-0%dT08:00:00Z"\
+                """.formatted(outcome, decisions.size() + 1));
+            decisions.add(((Found.Known) confirm(provider, signed(provider, "payment.updated", "11")))
+                    .events()
+                    .getLast());
+        }
+
+        assertThat(decisions).extracting(PaymentEvent::eventId).doesNotHaveDuplicates();
+        assertThat(decisions)
+                .extracting(event -> event.effect().orElseThrow().key())
+                .containsExactly("chargeback-reversed:11", "charged-back:11", "chargeback-reversed:11");
+        assertThat(decisions.getFirst().facts().formerEventId()).isEqualTo("chargeback:11:reimbursed");
     }
 
     @Test

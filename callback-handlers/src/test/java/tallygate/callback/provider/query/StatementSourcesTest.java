@@ -305,6 +305,7 @@ class StatementSourcesTest {
         "40004, SYSTEM_RATE_LIMIT, false",
         "40004, USER_RATE_LIMIT, false",
         "40005, isv.app-call-limited, false",
+        "20001, aop.invalid-app-auth-token, true",
         "40002, isv.invalid-app-id, true",
         "40006, isv.insufficient-isv-permissions, true"
     })

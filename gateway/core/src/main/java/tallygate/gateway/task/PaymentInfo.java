@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.callback.Announcement;
 import tallygate.callback.PaymentFacts;
+import tallygate.signature.HashAlgorithm;
 
 /**
  * What is stored with a task so that it can be linked to its payment and booked. Absent texts are empty.
@@ -37,6 +38,7 @@ public record PaymentInfo(
      * @param assignedOrder an operator's choice
      * @param reportedMinor the event's own amount, if booking has replaced it with that of an entry
      * @param isOpeningFact the event only restates a movement from before the account's opening
+     * @param firstKey the digest of the idempotency key under which the task went out, once that key has changed
      */
     public record Ledger(
             String effect,
@@ -48,7 +50,8 @@ public record PaymentInfo(
             OptionalLong reportedMinor,
             Announcement announcement,
             boolean isOpeningFact,
-            ByHand byHand) {
+            ByHand byHand,
+            String firstKey) {
         public static final Ledger NONE = of("", PaymentFacts.FIRST_RANK, Announcement.NOTHING);
 
         public static Ledger of(String effect, int orderRank, Announcement announcement) {
@@ -62,7 +65,8 @@ public record PaymentInfo(
                     OptionalLong.empty(),
                     announcement,
                     false,
-                    ByHand.NONE);
+                    ByHand.NONE,
+                    "");
         }
 
         public static Ledger followUp(String effect, Optional<TaskId> sourceTask, String sourceEvent) {
@@ -76,7 +80,8 @@ public record PaymentInfo(
                     OptionalLong.empty(),
                     Announcement.NOTHING,
                     false,
-                    ByHand.NONE);
+                    ByHand.NONE,
+                    "");
         }
 
         Ledger withEffect(String other) {
@@ -103,10 +108,11 @@ public record PaymentInfo(
                     reportedMinor,
                     announcement,
                     isOpeningFact,
-                    byHand);
+                    byHand,
+                    firstKey);
         }
 
-        Ledger with(ByHand other) {
+        Ledger with(ByHand other, String firstKey) {
             return new Ledger(
                     effect,
                     orderRank,
@@ -117,7 +123,8 @@ public record PaymentInfo(
                     reportedMinor,
                     announcement,
                     isOpeningFact,
-                    other);
+                    other,
+                    firstKey);
         }
     }
 
@@ -205,7 +212,26 @@ public record PaymentInfo(
     }
 
     public PaymentInfo with(ByHand other) {
-        return with(ledger.with(other));
+        return with(ledger.with(other, ledger.firstKey));
+    }
+
+    /** For a task that has gone out under another idempotency key. Only the first is kept. */
+    public PaymentInfo withFirstKey(String digest) {
+        return ledger.firstKey.isEmpty() ? with(ledger.with(ledger.byHand, digest)) : this;
+    }
+
+    /** Tells a task's idempotency keys apart. */
+    public String keyDigest(String effectKey) {
+        return HashAlgorithm.SHA256
+                .hex(booking().isKeyedByEffect() ? publicKey(effectKey) : "")
+                .substring(0, 12);
+    }
+
+    /** Empty for the first key under which the task went out. */
+    public String keySuffix(String effectKey) {
+        return ledger.firstKey.isEmpty() || ledger.firstKey.equals(keyDigest(effectKey))
+                ? ""
+                : "_" + keyDigest(effectKey);
     }
 
     private PaymentInfo with(Ledger other) {

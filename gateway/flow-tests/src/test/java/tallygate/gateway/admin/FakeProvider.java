@@ -68,6 +68,9 @@ final class FakeProvider implements AutoCloseable {
     /** What came to the authorization endpoint. */
     private record Request(Map<String, String> query, Instant at) {}
 
+    /** Without it there is no discovery document, as Entra ID names an application's own keys only for its id. */
+    volatile String requiredQuery = "";
+
     FakeProvider(Supplier<Instant> clock) {
         this.clock = clock;
         try {
@@ -77,8 +80,14 @@ final class FakeProvider implements AutoCloseable {
         }
         server.createContext(
                 "/.well-known/openid-configuration",
-                exchange ->
-                        reply(exchange, 200, description.apply("""
+                exchange -> reply(
+                        exchange,
+                        requiredQuery.isEmpty()
+                                        || requiredQuery.equals(
+                                                exchange.getRequestURI().getQuery())
+                                ? 200
+                                : 404,
+                        description.apply("""
                             {"issuer":"%s","authorization_endpoint":"%s/authorize","token_endpoint":"%s/token","jwks_uri":"%s/keys",
                              "authorization_response_iss_parameter_supported":true}
                             """.formatted(issuer(), issuer(), issuer(), issuer()))));

@@ -12,7 +12,7 @@ final class OidcFixture implements AutoCloseable {
         server:
           management:
             oidc:
-              issuer: %s
+              issuer: %s?appid=tallygate
               client-id: tallygate
               client-secret: the-secret
               redirect-uri: http://127.0.0.1:8081/login/oidc/callback
@@ -24,6 +24,7 @@ final class OidcFixture implements AutoCloseable {
 
     OidcFixture() {
         held[0] = rig;
+        provider.requiredQuery = "appid=tallygate";
     }
 
     Instant now() {

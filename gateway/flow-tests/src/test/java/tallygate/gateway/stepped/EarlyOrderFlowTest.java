@@ -137,6 +137,15 @@ class EarlyOrderFlowTest {
                 .extracting(call ->
                         call.json().path("bizId").asText() + " " + call.json().at("/effect/deltaMinor"))
                 .containsExactly("A 500", "B 500");
+        var calls = gateway.receiver().requests("/orders");
+        assertThat(calls.getFirst().headers().getFirst("webhook-id"))
+                .isEqualTo("msg_" + calls.getFirst().json().path("taskId").asText());
+        assertThat(calls.stream()
+                        .map(call -> call.headers().getFirst("webhook-id"))
+                        .distinct())
+                .as("a webhook-id for each idempotency key")
+                .hasSameSizeAs(
+                        calls.stream().map(StubReceiver.Request::key).distinct().toList());
         assertThat(gateway.column("SELECT biz_id FROM async_task WHERE status IN (0, 1)"))
                 .as("still waiting")
                 .isEmpty();

@@ -12,6 +12,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.Sentence;
 import tallygate.callback.handler.BalanceProbe;
@@ -391,20 +394,24 @@ abstract class HandlerDatabaseContract {
 
     private static boolean deliver(Caller caller, String url, Envelope event, int id, Runnable between)
             throws SQLException {
-        var receiver = new Receiver(NAME, SteppedGateway.SECRET);
         try (Connection transaction = DriverManager.getConnection(url)) {
             transaction.setAutoCommit(false);
-            Receiver.Booking booking = _ -> loadAndSave(transaction, id, between);
-            boolean isBooked = switch (caller) {
-                case LIBRARY -> receiver.handle(transaction, event, booking) == 204;
-                case STARTER -> receiver.handleUnbooked(transaction, event, booking) == 204;
-                case NODE ->
-                    new ReceiverKeys(NAME).begin(transaction, event.idempotencyKey(), event.bizId())
-                            && booking.apply(event);
-            };
-            transaction.commit();
-            return isBooked;
+            return deliver(caller, transaction, event, _ -> loadAndSave(transaction, id, between));
         }
+    }
+
+    private static boolean deliver(Caller caller, Connection transaction, Envelope event, Receiver.Booking booking)
+            throws SQLException {
+        var receiver = new Receiver(NAME, SteppedGateway.SECRET);
+        boolean isBooked = switch (caller) {
+            case LIBRARY -> receiver.handle(transaction, event, booking) == 204;
+            case STARTER -> receiver.handleUnbooked(transaction, event, booking) == 204;
+            case NODE ->
+                new ReceiverKeys(NAME).begin(transaction, event.idempotencyKey(), event.bizId())
+                        && booking.apply(event);
+        };
+        transaction.commit();
+        return isBooked;
     }
 
     /** Returns once the delivery is inside its booking, where it stays until it is released. */
@@ -438,6 +445,57 @@ abstract class HandlerDatabaseContract {
         assertThatThrownBy(first::get).hasRootCauseMessage("coupons are down");
         assertThat(List.of(later.get(0).get(), later.get(1).get())).containsOnly(true);
         assertThat(number("SELECT n FROM orders WHERE id = 0")).isEqualTo(earlier + 2);
+    }
+
+    static Stream<Arguments> callersAndIsolationLevels() {
+        return Stream.of(Caller.values())
+                .flatMap(caller -> Stream.of(
+                                Connection.TRANSACTION_READ_UNCOMMITTED,
+                                Connection.TRANSACTION_READ_COMMITTED,
+                                Connection.TRANSACTION_REPEATABLE_READ,
+                                Connection.TRANSACTION_SERIALIZABLE)
+                        .map(level -> Arguments.of(caller, level)));
+    }
+
+    /** Inserts the order's new balance as a row, in which no database sees a conflict. */
+    private boolean appendBalance(Caller caller, int isolation, String key, Runnable between) throws SQLException {
+        try (Connection transaction = transaction()) {
+            transaction.setTransactionIsolation(isolation);
+            return deliver(caller, transaction, event(key, "A"), _ -> {
+                try (ResultSet row = transaction.createStatement().executeQuery("SELECT MAX(amount) FROM booked")) {
+                    row.next();
+                    between.run();
+                    run(transaction, "INSERT INTO booked VALUES ('A', 'balance', " + (row.getLong(1) + 2500) + ")");
+                }
+                return true;
+            });
+        } catch (SQLException e) {
+            assertThat(e.getSQLState()).as("asks for a retry").startsWith("40");
+            assertThat(caller).as("owns its transaction, so it can begin again").isNotEqualTo(Caller.NODE);
+            return appendBalance(caller, isolation, key, between);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("callersAndIsolationLevels")
+    void eachBookingSeesThePreviousOneAtEveryIsolationLevel(Caller caller, int isolation) throws Exception {
+        var entered = new CompletableFuture<Void>();
+        var released = new CompletableFuture<Void>();
+        List<Future<Boolean>> bookings = new ArrayList<>();
+        bookings.add(inBackground(() -> appendBalance(caller, isolation, "first", () -> {
+            entered.complete(null);
+            CompletableFuture.anyOf(released, testEnded).join();
+        })));
+        workUntil(entered::isDone);
+        for (String key : List.of("second", "third", "fourth")) {
+            bookings.add(inBackground(() -> appendBalance(caller, isolation, key, () -> {})));
+        }
+        workUntil(() -> waiting() == 3);
+        released.complete(null);
+        for (Future<Boolean> booking : bookings) {
+            assertThat(booking.get()).isTrue();
+        }
+        assertThat(number("SELECT MAX(amount) FROM booked")).isEqualTo(10_000);
     }
 
     @Test
@@ -477,7 +535,7 @@ abstract class HandlerDatabaseContract {
                         .handle(stale, event("second", "A"), _ -> loadAndSave(stale, 0, () -> {}));
                 booked++;
             } catch (SQLException _) {
-                // It comes again. PostgreSQL needs no retry, since each of its statements sees what is committed.
+                // It comes again. Under READ COMMITTED no retry is needed, since each statement sees what is committed.
             }
             stale.commit();
         }

@@ -104,6 +104,25 @@ class StuckEntryFlowTest {
     }
 
     @Test
+    void aRefundThatAStatementListsUnderARoundedIdIsNotBookedAgain() throws Exception {
+        reload("", "");
+        String refund = StripeEvents.moneyBack("re_8836178914139993", "refund", "A", 300, "succeeded");
+        send(gateway.payment("A", 1200), StripeEvents.event("evt_refund", "refund.created", gateway.now(), refund));
+        gateway.advance(Duration.ofDays(2));
+        String day = gateway.now().minus(Duration.ofDays(2)).toString().substring(0, 10);
+        var upload = gateway.post("/api/v1/statements/shop?name=report.csv&day=" + day, """
+            balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,payment_intent_id,payment_metadata[order_id]
+            txn_1,%s 10:00:00,usd,-3.00,0,-3.00,refund,re_8836178914139990,pi_A,A
+            """.formatted(day));
+        assertThat(upload.status()).as(upload.body()).isBetween(200, 202);
+        gateway.post("/api/v1/statements/shop/" + day + "/run", "{}");
+        settle();
+
+        assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("A", 900L));
+        assertThat(open()).extracting(item -> item.path("kind").asText()).contains("callback-missing");
+    }
+
+    @Test
     void aTypoInEventsIsReportedOnceAndItsPaymentsGoOutWhenItIsCorrected() throws Exception {
         String first = gateway.payment("A", 1200);
         send(first, gateway.payment("B", 800));

@@ -302,11 +302,15 @@ final class AmountRules {
         boolean isKind = named.kindCode().equals(Report.COLLECTED)
                 ? other.effect().collects()
                 : named.kindCode().equals(other.effect().kindCode());
+        boolean isDated = reversal.has(Basis.AFTER_TARGET)
+                || reversal.report().isDisputeStep()
+                || other.report().isDisputeStep();
         return isKind
-                && !(reversal.has(Basis.AFTER_TARGET) && reversal.time().isBefore(other.time()))
+                && !(isDated && reversal.time().isBefore(other.time()))
                 && (named.reference().equals("*")
                         ? other.payment().equals(reversal.payment())
-                        : named.reference().equals(other.effect().reference()));
+                        : named.reference()
+                                .equals(DisputeRounds.firstRound(other.effect()).reference()));
     }
 
     private void set(Item item, long minor, String currency, String pool) {

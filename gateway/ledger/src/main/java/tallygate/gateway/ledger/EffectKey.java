@@ -34,6 +34,10 @@ public record EffectKey(String kindCode, String reference) {
         return is(EffectKind.PAID) || is(EffectKind.CAPTURED);
     }
 
+    public boolean isOfDispute() {
+        return is(EffectKind.CHARGED_BACK) || is(EffectKind.CHARGEBACK_REVERSED);
+    }
+
     /** A payment and a capture count as one kind. */
     public boolean isSameKind(EffectKey other) {
         return collects() ? other.collects() : kindCode.equals(other.kindCode);
@@ -51,7 +55,9 @@ public record EffectKey(String kindCode, String reference) {
      * The key under which the payment of this effect is found. A payment's or capture's reference is one of its ids.
      */
     public String lookupKey() {
-        return collects() || is(EffectKind.AUTHORISED) || kindCode.equals(Report.COLLECTED) ? reference : "#" + this;
+        return collects() || is(EffectKind.AUTHORISED) || kindCode.equals(Report.COLLECTED)
+                ? reference
+                : "#" + DisputeRounds.firstRound(this);
     }
 
     @Override

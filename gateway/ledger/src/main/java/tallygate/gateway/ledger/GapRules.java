@@ -160,7 +160,7 @@ public final class GapRules {
         }
         Map<EffectKey, Long> amounts = new HashMap<>();
         reports.stream()
-                .filter(report -> isDispute(report.effect()) == announced.isDispute())
+                .filter(report -> report.effect().isOfDispute() == announced.isDispute())
                 .forEach(report -> amounts.merge(report.effect(), report.minor(), Math::max));
         if (sign < 0 && !announced.isDispute() && hasPendingStep()) {
             return true;
@@ -199,10 +199,6 @@ public final class GapRules {
                         && !fact.isAdjustment()
                         && !fact.eventId().startsWith(Fact.BY_HAND_PREFIX)
                         && fact.reference().tier() == OrderReference.Tier.MODIFICATION);
-    }
-
-    private static boolean isDispute(EffectKey effect) {
-        return effect.is(EffectKind.CHARGED_BACK) || effect.is(EffectKind.CHARGEBACK_REVERSED);
     }
 
     /**

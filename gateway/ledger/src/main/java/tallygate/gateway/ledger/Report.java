@@ -32,7 +32,7 @@ public record Report(
         INCREMENT,
         /** The sum of all effects of this kind on the payment so far. */
         RUNNING_TOTAL,
-        /** The whole payment is collected, or not, as of the event's time. */
+        /** The whole payment is collected, or a dispute's money is taken, or not, as of the event's time. */
         LATEST_STATE,
         /** The whole payment, which may be reported both as captured and as paid. */
         WHOLE_PAYMENT,
@@ -68,7 +68,12 @@ public record Report(
     }
 
     boolean isIncrement() {
-        return basis == Basis.INCREMENT || basis == Basis.CAPTURED_FUNDS;
+        return basis == Basis.INCREMENT || basis == Basis.CAPTURED_FUNDS || isDisputeStep();
+    }
+
+    /** A chargeback or its reversal whose time can be compared with those of the others; see {@link DisputeRounds}. */
+    boolean isDisputeStep() {
+        return basis == Basis.LATEST_STATE && effect.isOfDispute();
     }
 
     long minor() {

@@ -318,7 +318,8 @@ public final class StuckEntries {
                 .flatMap(fact -> store.digest(task.id()).map(digest -> event(task, fact, digest, content)));
         // As a webhook, a second report of a direct debit would be a new collection.
         boolean isRecovered = task.payment().event().isRecovered()
-                || task.payment().event().basis() == PaymentFacts.Basis.LATEST_STATE;
+                || (task.payment().event().basis() == PaymentFacts.Basis.LATEST_STATE
+                        && !stuck.effect().isOfDispute());
         var origin = EventRouting.Origin.recovered(isRecovered, task.payment().batchId());
         List<EventRouting.Routed> selected = event.stream()
                 .flatMap(stored ->

@@ -17,6 +17,11 @@ public interface AlertChannel {
     /** The minimum severity that this channel receives. */
     Alert.Severity minSeverity();
 
+    /** Whether the service takes a message of this length. */
+    default boolean fits(AlertMessage message) {
+        return true;
+    }
+
     SendResult send(AlertMessage message) throws InterruptedException;
 
     /** A channel that throws must not keep the others from being served. Its message could contain the URL's token. */

@@ -2,14 +2,16 @@ package tallygate.gateway.alert;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 
 /**
  * One notification to a channel.
  *
  * @param incidents new, worse, or due for a reminder
- * @param omitted the number of incidents that did not fit
+ * @param id stays the same when the message is retried
+ * @param omitted the number of incidents that are only counted
  */
-public record AlertMessage(List<Incident> incidents, List<Ending> endings, int omitted) {
+public record AlertMessage(UUID id, List<Incident> incidents, List<Ending> endings, int omitted) {
     /**
      * The end of an incident, or of its critical alerts.
      *
@@ -27,6 +29,7 @@ public record AlertMessage(List<Incident> incidents, List<Ending> endings, int o
     /** Has an incident for each alert. */
     public static AlertMessage of(List<Alert> raised, List<Alert> resolved, int omitted, Instant now) {
         return new AlertMessage(
+                UUID.randomUUID(),
                 raised.stream()
                         .map(alert -> Incident.of(alert, alert.since(now)))
                         .toList(),

@@ -2,6 +2,7 @@ package tallygate.gateway.alert;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -13,8 +14,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.Sentence;
@@ -38,6 +41,9 @@ final class ChannelNotifier {
     private final Counter delivered;
     private final Counter failed;
     private final Deque<Long> sentNanos = new ArrayDeque<>();
+    /** Until a message has arrived, the same incidents give the same id. */
+    private UUID messageSeed = UUID.randomUUID();
+
     private int failures;
     private Sentence lastError = Sentence.EMPTY;
     private boolean hasDelivered;
@@ -81,15 +87,19 @@ final class ChannelNotifier {
                 || sentInLastHour(nowNanos) >= intervals.messagesPerHour()) {
             return false;
         }
-        List<Incident> raised = due.stream()
-                .map(incident -> incident.messageFor(channel.name()))
-                .toList();
-        List<AlertMessage.Ending> endings = endings(all, ending, raised, now);
         int max = intervals.alertsPerMessage();
-        var message = new AlertMessage(
-                raised.stream().limit(max).toList(),
-                endings.stream().limit(max).toList(),
-                Math.max(0, raised.size() - max) + Math.max(0, endings.size() - max));
+        List<TrackedIncident> shown = Stream.concat(
+                        due.stream().limit(max), ending.keySet().stream().limit(max))
+                .distinct()
+                .collect(Collectors.toCollection(ArrayList::new));
+        AlertMessage message = message(all, due, ending, shown, now);
+        while (shown.size() > 1 && !channel.fits(message)) {
+            // It stays due for the next round.
+            TrackedIncident last = shown.removeLast();
+            due.remove(last);
+            ending.remove(last);
+            message = message(all, due, ending, shown, now);
+        }
         if (channel.trySend(message) instanceof AlertChannel.SendResult.Failed(Sentence why)) {
             failed(why, nowNanos);
             return false;
@@ -98,11 +108,41 @@ final class ChannelNotifier {
         hasDelivered = true;
         delivered.increment();
         sentNanos.add(nowNanos);
+        messageSeed = UUID.randomUUID();
+        List<Alert> leads = due.stream()
+                .map(incident -> incident.messageFor(channel.name()).lead())
+                .toList();
         ending.forEach(this::recordResolved);
         for (int i = 0; i < due.size(); i++) {
-            due.get(i).recordSent(channel.name(), raised.get(i).lead(), now);
+            due.get(i).recordSent(channel.name(), leads.get(i), now);
         }
         return true;
+    }
+
+    /** @param shown the other incidents are only counted */
+    private AlertMessage message(
+            List<TrackedIncident> all,
+            List<TrackedIncident> due,
+            Map<TrackedIncident, List<Alert>> ending,
+            List<TrackedIncident> shown,
+            Instant now) {
+        List<Incident> raised = due.stream()
+                .map(incident -> incident.messageFor(channel.name()))
+                .toList();
+        List<AlertMessage.Ending> endings = endings(all, ending, raised, now);
+        int raisedShown = (int) due.stream().takeWhile(shown::contains).count();
+        int endingsShown =
+                (int) ending.keySet().stream().takeWhile(shown::contains).count();
+        String subjects = Stream.concat(
+                        raised.stream().map(incident -> incident.key() + " " + incident.severity()),
+                        endings.stream().map(ended -> ended.worst().key().toString()))
+                .sorted()
+                .collect(Collectors.joining("\n", messageSeed.toString(), ""));
+        return new AlertMessage(
+                UUID.nameUUIDFromBytes(subjects.getBytes(StandardCharsets.UTF_8)),
+                raised.subList(0, raisedShown),
+                endings.subList(0, endingsShown),
+                raised.size() - raisedShown + endings.size() - endingsShown);
     }
 
     /** The sent alerts of an incident that has ended, or the ended ones of an incident that is no longer critical. */
@@ -192,7 +232,7 @@ final class ChannelNotifier {
         if (due.size() > 1) {
             due.removeIf(incident -> isAboutThisChannel(incident.latest()));
         }
-        return due.stream().anyMatch(incident -> incident.announcedAt != null) ? due : List.of();
+        return due.stream().anyMatch(incident -> incident.announcedAt != null) ? due : new ArrayList<>();
     }
 
     private boolean isNews(TrackedIncident incident, TrackedIncident.Told told, Instant now) {

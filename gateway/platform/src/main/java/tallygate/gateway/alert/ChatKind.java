@@ -11,7 +11,6 @@ import java.nio.CharBuffer;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.Function;
@@ -186,25 +185,14 @@ public enum ChatKind {
         return 12_000;
     }
 
-    /**
-     * Splits a text into messages that the robot accepts, between alerts where possible.
-     *
-     * @param hasMentions whether the first message will get mentions
-     */
-    List<String> split(String text, boolean hasMentions) {
-        List<String> parts = new ArrayList<>();
-        for (int start = 0; start < text.length(); ) {
-            CharBuffer rest = CharBuffer.wrap(text, start, text.length());
-            StandardCharsets.UTF_8
-                    .newEncoder()
-                    .onMalformedInput(CodingErrorAction.REPLACE)
-                    .encode(rest, ByteBuffer.allocate(maxTextBytes(hasMentions && start == 0)), true);
-            int paragraph = text.lastIndexOf("\n\n", rest.position() - 2);
-            int end = rest.hasRemaining() && paragraph > start ? paragraph + 2 : rest.position();
-            parts.add(text.substring(start, end));
-            start = end;
-        }
-        return parts;
+    /** As much of the text as the bot accepts. */
+    String cut(String text, boolean hasMentions) {
+        CharBuffer rest = CharBuffer.wrap(text);
+        StandardCharsets.UTF_8
+                .newEncoder()
+                .onMalformedInput(CodingErrorAction.REPLACE)
+                .encode(rest, ByteBuffer.allocate(maxTextBytes(hasMentions)), true);
+        return text.substring(0, rest.position());
     }
 
     /**

@@ -32,7 +32,7 @@ public final class HttpAlertChannel implements AlertChannel {
     /**
      * @param url holds a token: never shown
      * @param secret signs messages where the service asks for it; empty without
-     * @param mentions whom the first part of a critical chat message mentions
+     * @param mentions whom a critical chat message mentions
      */
     public record Settings(String name, Alert.Severity minSeverity, URI url, String secret, List<Mention> mentions) {
         public Settings(String name, Alert.Severity minSeverity, URI url, String secret) {
@@ -66,22 +66,21 @@ public final class HttpAlertChannel implements AlertChannel {
     }
 
     @Override
-    public SendResult send(AlertMessage message) throws InterruptedException {
-        if (chat.isEmpty()) {
-            return post(webhook(message));
-        }
-        List<Mention> mentions = message.severity() == Alert.Severity.CRITICAL ? settings.mentions() : List.of();
-        for (String part : chat.get().split(text.body(message, chat.get()::escape), !mentions.isEmpty())) {
-            if (post(chatRequest(chat.get(), chat.get().escape(text.title(message)), part, mentions))
-                    instanceof SendResult.Failed failed) {
-                return failed;
-            }
-            mentions = List.of();
-        }
-        return new SendResult.Delivered();
+    public boolean fits(AlertMessage message) {
+        return chat.map(kind -> {
+                    String whole = text.body(message, kind::escape);
+                    return kind.cut(whole, !mentions(message).isEmpty()).equals(whole);
+                })
+                .orElse(true);
     }
 
-    private SendResult post(OutboundRequest request) throws InterruptedException {
+    private List<Mention> mentions(AlertMessage message) {
+        return message.severity() == Alert.Severity.CRITICAL ? settings.mentions() : List.of();
+    }
+
+    @Override
+    public SendResult send(AlertMessage message) throws InterruptedException {
+        OutboundRequest request = chat.map(kind -> chatRequest(kind, message)).orElseGet(() -> webhook(message));
         return switch (outbound.send(request)) {
             case OutboundAnswer.Answered response ->
                 isAccepted(response)
@@ -99,8 +98,10 @@ public final class HttpAlertChannel implements AlertChannel {
                 .orElseGet(response::isSuccess);
     }
 
-    private OutboundRequest chatRequest(ChatKind kind, String title, String part, List<Mention> mentions) {
-        ObjectNode body = kind.body(title, part, settings.secret(), clock.instant());
+    private OutboundRequest chatRequest(ChatKind kind, AlertMessage message) {
+        List<Mention> mentions = mentions(message);
+        String content = kind.cut(text.body(message, kind::escape), !mentions.isEmpty());
+        ObjectNode body = kind.body(kind.escape(text.title(message)), content, settings.secret(), clock.instant());
         if (!mentions.isEmpty()) {
             kind.addMentions(body, mentions);
         }
@@ -142,7 +143,8 @@ public final class HttpAlertChannel implements AlertChannel {
             return request;
         }
         long now = clock.instant().getEpochSecond();
-        for (Header header : new WebhookSigner(List.of(settings.secret())).headers("alert_" + now, now, bytes)) {
+        for (Header header :
+                new WebhookSigner(List.of(settings.secret())).headers("alert_" + message.id(), now, bytes)) {
             request = request.with(header.name(), header.value());
         }
         return request;

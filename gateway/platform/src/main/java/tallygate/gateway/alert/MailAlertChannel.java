@@ -1,5 +1,6 @@
 package tallygate.gateway.alert;
 
+import jakarta.mail.Address;
 import jakarta.mail.Authenticator;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
@@ -9,14 +10,22 @@ import jakarta.mail.Session;
 import jakarta.mail.Transport;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
+import java.io.UnsupportedEncodingException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.Date;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Properties;
+import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.Sentence;
@@ -27,11 +36,17 @@ public final class MailAlertChannel implements AlertChannel {
     private static final String TIMEOUT_MILLIS = "10000";
     private static final int SUBMISSION_PORT = 587;
     private static final int TLS_PORT = 465;
+    private static final Pattern REFUSAL_CODE = Pattern.compile("[45]\\d\\d\\b");
     private static final Pattern AUTHORITY = Pattern.compile("(?:(?<login>.*)@)?(?<host>.+?)(?::(?<port>\\d+))?");
 
     private final Settings settings;
     private final AlertText text;
     private final InstantSource clock;
+
+    /** Those who have got {@link #lastMessage}, and are left out of its retry. */
+    private final Set<Address> reached = new HashSet<>();
+
+    private @Nullable UUID lastMessage;
 
     /**
      * @param server {@code smtp://user:password@host:587} (STARTTLS if offered, and required with a password) or
@@ -71,40 +86,68 @@ public final class MailAlertChannel implements AlertChannel {
     }
 
     @Override
-    public SendResult send(AlertMessage message) {
+    public synchronized SendResult send(AlertMessage message) {
+        if (!message.id().equals(lastMessage)) {
+            lastMessage = message.id();
+            reached.clear();
+        }
         try {
             Session session = session();
             MimeMessage mail = new MimeMessage(session);
-            mail.setFrom(new InternetAddress(settings.from()));
+            mail.setFrom(address(settings.from()));
             for (String to : settings.to()) {
-                mail.addRecipient(Message.RecipientType.TO, new InternetAddress(to));
+                mail.addRecipient(Message.RecipientType.TO, address(to));
             }
             mail.setSubject(text.title(message), StandardCharsets.UTF_8.name());
             mail.setText(text.body(message), StandardCharsets.UTF_8.name());
             mail.setSentDate(Date.from(clock.instant()));
             mail.saveChanges();
+            Address[] rest = Stream.of(mail.getAllRecipients())
+                    .filter(to -> !reached.contains(to))
+                    .toArray(Address[]::new);
             try (Transport transport = connect(session)) {
-                transport.sendMessage(mail, mail.getAllRecipients());
+                transport.sendMessage(mail, rest);
             }
+            reached.clear();
             return new SendResult.Delivered();
-        } catch (MessagingException e) {
-            if (e instanceof SendFailedException partial
-                    && partial.getValidSentAddresses() != null
-                    && partial.getValidSentAddresses().length > 0) {
-                log.warn(
-                        "channel={} the mail server accepted only {} of {} recipients; check the channel's to",
-                        settings.name(),
-                        partial.getValidSentAddresses().length,
-                        settings.to().size());
-                return new SendResult.Delivered();
+        } catch (MessagingException | UnsupportedEncodingException e) {
+            if (e instanceof SendFailedException partial) {
+                reached.addAll(listOf(partial.getValidSentAddresses()));
+                // The server has refused the others for good.
+                if (!reached.isEmpty()
+                        && listOf(partial.getValidUnsentAddresses()).isEmpty()) {
+                    log.warn(
+                            "channel={} the mail server accepted only {} of {} recipients; check the channel's to",
+                            settings.name(),
+                            reached.size(),
+                            settings.to().size());
+                    reached.clear();
+                    return new SendResult.Delivered();
+                }
             }
-            // The exception's message may contain addresses and the server's reply, which must not be logged.
-            return new SendResult.Failed(
-                    Sentence.verbatim("mail delivery failed: " + e.getClass().getSimpleName()
-                            + (e.getCause() == null
-                                    ? ""
-                                    : ", " + e.getCause().getClass().getSimpleName())));
+            return new SendResult.Failed(Sentence.verbatim("mail delivery failed: " + describe(e)));
         }
+    }
+
+    /** The constructor for a whole address takes the name as encoded already. */
+    private static InternetAddress address(String text) throws MessagingException, UnsupportedEncodingException {
+        var parsed = new InternetAddress(text);
+        return new InternetAddress(parsed.getAddress(), parsed.getPersonal(), StandardCharsets.UTF_8.name());
+    }
+
+    private static List<Address> listOf(Address @Nullable [] addresses) {
+        return addresses == null ? List.of() : List.of(addresses);
+    }
+
+    /** An exception's message is the server's reply, which may contain addresses. Only its code is shown. */
+    private static String describe(Exception failure) {
+        return Stream.of(failure, failure.getCause())
+                .filter(Objects::nonNull)
+                .map(each -> {
+                    Matcher reply = REFUSAL_CODE.matcher(String.valueOf(each.getMessage()));
+                    return each.getClass().getSimpleName() + (reply.lookingAt() ? " " + reply.group() : "");
+                })
+                .collect(Collectors.joining(", "));
     }
 
     /** Where TLS is optional, a relay whose TLS is broken is tried again without it, as mail servers do. */

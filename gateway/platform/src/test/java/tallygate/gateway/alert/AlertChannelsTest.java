@@ -9,6 +9,7 @@ import com.icegreen.greenmail.util.GreenMailUtil;
 import com.icegreen.greenmail.util.ServerSetupTest;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpServer;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -19,11 +20,11 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,6 +95,10 @@ class AlertChannelsTest {
     }
 
     private AlertChannel channel(Optional<ChatKind> kind, String secret) {
+        return channel(kind, secret, InstantSource.fixed(NOW));
+    }
+
+    private AlertChannel channel(Optional<ChatKind> kind, String secret, InstantSource clock) {
         URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/robot?access_token=t0k");
         return new HttpAlertChannel(
                 new HttpAlertChannel.Settings("ops", Alert.Severity.NOTICE, url, secret),
@@ -101,7 +106,7 @@ class AlertChannelsTest {
                 new AlertText(
                         "node-1", Optional.of(URI.create("https://console.shop")), Language.ENGLISH, ZoneOffset.UTC),
                 GuardedOutbound.of(InsideHosts.NONE, ClientOptions.DEFAULT, System::nanoTime),
-                InstantSource.fixed(NOW));
+                clock);
     }
 
     @Test
@@ -158,30 +163,114 @@ class AlertChannelsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"WECOM, content, 4096", "DINGTALK, text, 20000"})
-    void splitsLongMessagesWithoutLosingAlerts(ChatKind kind, String field, int maxBytes) throws Exception {
-        var storm = AlertMessage.of(Collections.nCopies(120, ALERT), List.of(), 0, NOW);
-
-        assertThat(channel(Optional.of(kind), "").send(storm)).isInstanceOf(AlertChannel.SendResult.Delivered.class);
-
-        StringBuilder received = new StringBuilder();
-        for (Got request : got) {
-            String text = request.json().path("markdown").path(field).asText();
-            assertThat(text.getBytes(StandardCharsets.UTF_8)).hasSizeLessThanOrEqualTo(maxBytes);
-            received.append(text);
+    @EnumSource(ChatKind.class)
+    void aCrowdOfIncidentsArrivesOnceInWholeMessages(ChatKind kind) throws Exception {
+        long[] nanos = {0};
+        var alerts = new AlertManager(
+                new LoggedAlerts(), () -> NOW.plusNanos(nanos[0]), () -> nanos[0], new SimpleMeterRegistry());
+        alerts.channels(List.of(channel(Optional.of(kind), "")), AlertIntervals.STANDARD);
+        for (int i = 10; i < 30; i++) {
+            alerts.raise(new Alert(
+                    "custom-" + i, "s", Alert.Severity.CRITICAL, "故障".repeat(140), Map.of("biz_id", "order-" + i)));
         }
-        assertThat(received.toString().lines().filter(line -> line.contains("order-7")))
-                .hasSize(120);
+        for (int round = 0; round < 30; round++) {
+            nanos[0] += Duration.ofSeconds(5).toNanos();
+            alerts.round();
+        }
+
+        assertThat(got).hasSizeGreaterThan(1).allSatisfy(request -> {
+            assertThat(request.body().getBytes(StandardCharsets.UTF_8)).hasSizeLessThan(20_000);
+            assertThat(request.body().replaceFirst("\"title\":\"[^\"]*\"", "")).contains("Tallygate", "node-1");
+        });
+        for (int i = 10; i < 30; i++) {
+            String order = "order-" + i;
+            assertThat(got)
+                    .as(order)
+                    .filteredOn(request -> request.body().contains(order))
+                    .hasSize(1);
+        }
     }
 
     @Test
-    void splitsOneLongParagraphBetweenCharacters() {
-        String text = "订单😀".repeat(1_000);
+    void oneIncidentThatIsTooLongIsCutBetweenCharacters() throws Exception {
+        var alert = new Alert("custom", "s", Alert.Severity.WARNING, "订单😀".repeat(1_000), Map.of());
 
-        assertThat(String.join("", ChatKind.WECOM.split(text, false))).isEqualTo(text);
-        assertThat(ChatKind.WECOM.split(text, false))
-                .hasSize(3)
-                .allMatch(StandardCharsets.UTF_8.newEncoder()::canEncode);
+        channel(Optional.of(ChatKind.WECOM), "").send(AlertMessage.of(List.of(alert), List.of(), 0, NOW));
+
+        assertThat(got).hasSize(1);
+        String text = got.take().json().at("/markdown/content").asText();
+        assertThat(text).contains("Tallygate", "订单😀").matches(StandardCharsets.UTF_8.newEncoder()::canEncode);
+        assertThat(text.getBytes(StandardCharsets.UTF_8)).hasSizeLessThanOrEqualTo(4096);
+    }
+
+    @Test
+    void aWebhooksRetryKeepsItsIdAndAReminderGetsAnother() throws Exception {
+        long[] nanos = {0};
+        InstantSource clock = () -> NOW.plusNanos(nanos[0]);
+        var alerts = new AlertManager(new LoggedAlerts(), clock, () -> nanos[0], new SimpleMeterRegistry());
+        alerts.channels(
+                List.of(channel(Optional.empty(), "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA", clock)),
+                AlertIntervals.STANDARD);
+        redirect = "/elsewhere";
+        for (Duration step : List.of(Duration.ofSeconds(20), Duration.ofSeconds(20), Duration.ofHours(5))) {
+            alerts.raise(ALERT);
+            nanos[0] += step.toNanos();
+            alerts.raise(ALERT);
+            alerts.round();
+            redirect = "";
+        }
+
+        List<String> ids = got.stream()
+                .map(request -> new Headers(request.headers()).getFirst("webhook-id"))
+                .toList();
+        assertThat(ids).hasSize(3);
+        assertThat(ids.get(1)).isEqualTo(ids.get(0)).isNotEqualTo(ids.get(2));
+    }
+
+    private static AlertChannel mail(int port, String from, String... to) {
+        return new MailAlertChannel(
+                new MailAlertChannel.Settings(
+                        "mail",
+                        Alert.Severity.NOTICE,
+                        URI.create("smtp://127.0.0.1:" + port),
+                        from,
+                        List.of(to),
+                        false),
+                new AlertText("node-1", Optional.empty(), Language.ENGLISH, ZoneOffset.UTC),
+                InstantSource.fixed(NOW));
+    }
+
+    @Test
+    void namesInAddressesAreSentAsEncodedWords() throws Exception {
+        mail(MAIL.getSmtp().getPort(), "支付网关 <gateway@shop.example>", "Jürgen <ops@shop.example>")
+                .send(MESSAGE);
+
+        var mail = MAIL.getReceivedMessages()[0];
+        assertThat(mail.getHeader("From", "")).isEqualTo("=?UTF-8?B?5pSv5LuY572R5YWz?= <gateway@shop.example>");
+        assertThat(mail.getHeader("To", "")).isEqualTo("=?UTF-8?Q?J=C3=BCrgen?= <ops@shop.example>");
+    }
+
+    @Test
+    void aRecipientWhoIsDeferredIsTriedAgainAlone() throws Exception {
+        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            socket.setSoTimeout(30_000);
+            Future<List<List<String>>> sessions =
+                    threads.submit(() -> List.of(smtpSession(socket, "8BITMIME"), smtpSession(socket, "8BITMIME")));
+            AlertChannel channel =
+                    mail(socket.getLocalPort(), "gateway@shop.example", "archive@shop.example", "busy@shop.example");
+
+            for (int attempt = 0; attempt < 2; attempt++) {
+                assertThat(channel.send(MESSAGE).toString())
+                        .contains("Failed", "451")
+                        .doesNotContain("busy@");
+            }
+
+            assertThat(sessions.get().getFirst()).contains("RCPT TO:<archive@shop.example>", "DATA");
+            assertThat(sessions.get().getLast())
+                    .filteredOn(command -> command.startsWith("RCPT"))
+                    .containsExactly("RCPT TO:<busy@shop.example>");
+        }
     }
 
     @Test
@@ -346,7 +435,9 @@ class AlertChannelsTest {
                 out.print(
                         line.startsWith("EHLO")
                                 ? "250-mail\r\n250 " + capability + "\r\n"
-                                : line.contains("former@") ? "550 no such mailbox\r\n" : "250 ok\r\n");
+                                : line.contains("former@")
+                                        ? "550 no such mailbox\r\n"
+                                        : line.contains("busy@") ? "451 try later\r\n" : "250 ok\r\n");
             }
         }
         return commands;

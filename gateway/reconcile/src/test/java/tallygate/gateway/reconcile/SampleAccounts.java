@@ -24,7 +24,7 @@ public final class SampleAccounts {
             Set<String> merchants,
             Account.Rules rules,
             List<Account.Target> endpoints) {
-        var options = new ReadOptions(Optional.of(zone), Notation.AUTO, List.of(), "", List.of(), "");
+        var options = new ReadOptions(Optional.of(zone), Notation.AUTO, List.of(), "", List.of(), "", Optional.empty());
         return new Account(source, format, zone, merchants, rules, endpoints, options, Map.of("sales", "4400"));
     }
 

@@ -280,7 +280,8 @@ public final class ConfiguredAccounts {
                 endpointSetting(statement.account(), "order-field"),
                 capture.size() == 1 ? capture.getFirst() : "",
                 reading.nonPaymentKinds(),
-                reading.currency());
+                reading.currency(),
+                reading.charset());
     }
 
     /** Without those of test endpoints, so that UnionPay's test merchants are still set aside. */

@@ -60,11 +60,10 @@ final class Banner {
         out.flush();
     }
 
-    /** Printed at the first start only. The password must be changed at the first sign-in. */
-    /** Other output than a terminal's ends in a log, and so does all output of a container. */
+    /** At the first start. Other output than a terminal's ends in a log, and so does all output of a container. */
     void printPassword(String password, boolean isDemo, Path configFile) {
-        if (isDemo
-                || (System.console() instanceof Console terminal && terminal.isTerminal() && !Distribution.isImage())) {
+        Console console = System.console();
+        if (isDemo || (console != null && console.isTerminal() && !Distribution.isImage())) {
             out.println(message("serve.password", password));
             out.flush();
             return;

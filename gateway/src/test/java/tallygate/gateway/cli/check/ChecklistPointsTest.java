@@ -31,8 +31,8 @@ public class ChecklistPointsTest {
           mails: { handler: { kind: amqp, url: "amqp://u:p@127.0.0.1:5672/", queue: mails } }
         sagas:
           participants:
-            stock: { url: "http://stock.example.com/saga" }
-            payment: { url: "http://payment.example.com/saga" }
+            stock: { url: "http://stock.example.com/saga", secret: none }
+            payment: { url: "http://payment.example.com/saga", secret: none }
           definitions:
             order-create:
               steps:
@@ -184,7 +184,7 @@ public class ChecklistPointsTest {
     @Test
     void checksParticipantQueues() {
         String queued = YAML.replace(
-                "payment: { url: \"http://payment.example.com/saga\" }",
+                "payment: { url: \"http://payment.example.com/saga\", secret: none }",
                 "payment: { kind: amqp, broker: \"amqp://u:p@127.0.0.1:5672/\", queue: payment, declare: nobody }");
         assertThat(open(queued)).containsExactly("broker-bounds");
         assertThat(judge(queued).toString())

@@ -35,6 +35,7 @@ class ChecklistTest {
     private Path folder;
 
     private String endpoints = "";
+    private String key = "privacy: { keys: [{ id: k1, key: \"AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=\" }] }\n";
 
     private Result run(String... more) throws IOException {
         Path file = folder.resolve("tallygate.yaml");
@@ -43,7 +44,7 @@ class ChecklistTest {
                 "database: { url: \"" + database.settings().url() + "\", username: \""
                         + database.settings().username() + "\", password: \""
                         + database.settings().password() + "\" }\ndata-dir: \"" + folder + "\"\n"
-                        + ChecklistPointsTest.YAML + endpoints);
+                        + ChecklistPointsTest.YAML + key + endpoints);
         List<String> words = new ArrayList<>(List.of("checklist", "--config", file.toString()));
         words.addAll(List.of(more));
         return TestCommands.run(words.toArray(String[]::new));
@@ -109,6 +110,7 @@ class ChecklistTest {
 
     @Test
     void reportsEndpointsThatAreNotReadyForRealPayments() throws Exception {
+        key = "";
         endpoints = """
             endpoints:
               - { name: cards, provider: stripe, secrets: [whsec_0123456789], api-key: sk_test_0123456789, route: mails }

@@ -75,9 +75,7 @@ final class OidcServer {
     }
 
     private Metadata fetchMetadata() throws OidcRejection, InterruptedException {
-        String base = settings.issuer().toString().replaceFirst("/$", "");
-        JsonNode document = json(send(OutboundRequest.get(
-                new Destination.Configured(URI.create(base + "/.well-known/openid-configuration")))));
+        JsonNode document = json(send(OutboundRequest.get(new Destination.Configured(settings.discoveryUrl()))));
         if (!document.path("issuer").asText().equals(settings.issuer().toString())) {
             throw new OidcRejection(
                     "issuer",

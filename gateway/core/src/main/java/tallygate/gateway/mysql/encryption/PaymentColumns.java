@@ -61,6 +61,9 @@ public final class PaymentColumns {
                     ledger.byHand().isOrderInDoubt() ? "typed-order" : "hand-order",
                     ledger.byHand().order()));
         }
+        if (!ledger.firstKey().isEmpty()) {
+            lines.add(new Header("first-key", ledger.firstKey()));
+        }
         return lines.isEmpty() ? null : RequestBytes.headers(lines);
     }
 
@@ -86,6 +89,7 @@ public final class PaymentColumns {
         List<String> formerAccounts = new ArrayList<>();
         String reverses = "";
         String batchId = "";
+        String firstKey = "";
         long uncaptured = 0;
         String effect = "";
         int rank = PaymentFacts.FIRST_RANK;
@@ -111,6 +115,7 @@ public final class PaymentColumns {
                 case "reported" -> reported = OptionalLong.of(Long.parseLong(line.value()));
                 case "announces" -> announcement = Announcement.decode(line.value());
                 case "assigned" -> assigned = pair(line);
+                case "first-key" -> firstKey = line.value();
                 case "opening" -> isOpeningFact = true;
                 case "hold" -> byHand = line.value().equals(HOLD_BY_HAND) ? PaymentInfo.ByHand.ASKED : byHand;
                 case "hand-order" -> byHand = PaymentInfo.ByHand.on(line.value());
@@ -131,7 +136,8 @@ public final class PaymentColumns {
                 reported,
                 announcement,
                 isOpeningFact,
-                byHand);
+                byHand,
+                firstKey);
         return new PaymentInfo(flags, ids, reverses, uncaptured, batchId, formerAccounts, ledger);
     }
 

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import tallygate.callback.Cause;
+import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.Sentence;
@@ -197,6 +198,19 @@ public record EventRouting(
                 : scope + ":" + event.effect().get().key();
     }
 
+    /** A dispute can be decided again, so each dated event of one says where its money is at that time. */
+    private static PaymentFacts.Basis basis(PaymentEvent event, String effectKey) {
+        PaymentFacts.Basis own = event.facts().basis();
+        boolean isDispute = EffectKeys.kind(effectKey)
+                .filter(kind -> kind == EffectKind.CHARGED_BACK || kind == EffectKind.CHARGEBACK_REVERSED)
+                .isPresent();
+        return isDispute
+                        && event.occurredAt().isPresent()
+                        && (own == PaymentFacts.Basis.INCREMENT || own == PaymentFacts.Basis.AFTER_TARGET)
+                ? PaymentFacts.Basis.LATEST_STATE
+                : own;
+    }
+
     private PaymentInfo info(Subscription route, PaymentEvent event, String effectKey, Origin origin, int role) {
         PaymentFacts facts = event.facts();
         boolean collects = EffectKeys.collects(effectKey);
@@ -215,7 +229,7 @@ public record EventRouting(
                 | PaymentFlag.BOOKED.when(selfContained || !movesMoney)
                 | PaymentFlag.EVERY_EVENT.when(route.everyEvent())
                 | PaymentFlag.ORIGINAL_FORMAT.when(route.originalFormat())
-                | PaymentFlag.bitOf(facts.basis())
+                | PaymentFlag.bitOf(basis(event, effectKey))
                 | PaymentFlag.DISPUTE.when(
                         event.bizType().equals("dispute") && route.events().selectsType(event))
                 | PaymentFlag.ANNOUNCES.when(facts.announcement().isOfMoney())

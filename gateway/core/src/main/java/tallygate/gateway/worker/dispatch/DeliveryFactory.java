@@ -53,6 +53,7 @@ public final class DeliveryFactory {
                 task.effect(),
                 task.carriedEffectKey().isEmpty() ? task.effectKey() : "",
                 task.payment().event().isTest(),
-                task.retryCount() > 0 || task.crashes() > 0);
+                task.retryCount() > 0 || task.crashes() > 0,
+                task.payment().keySuffix(task.effectKey()));
     }
 }

@@ -86,7 +86,7 @@ public record Lifecycle(String name, String provider, List<Step> steps, Map<Stri
         return new Lifecycle(provider + ": " + node.path("name").asText(), provider, steps, net);
     }
 
-    static List<PaymentEvent> read(String provider, JsonNode endpoint, JsonNode step) {
+    public static List<PaymentEvent> read(String provider, JsonNode endpoint, JsonNode step) {
         byte[] body = step.path("body").asText().getBytes(StandardCharsets.UTF_8);
         if (!(PROVIDERS.named(provider).orElseThrow() instanceof RecipeDefinition)) {
             Map<String, String> settings = new HashMap<>();
@@ -122,7 +122,7 @@ public record Lifecycle(String name, String provider, List<Step> steps, Map<Stri
     }
 
     /** Adds the amount that the gateway would query for an event that has none. */
-    private static PaymentEvent completed(PaymentEvent event, JsonNode api) {
+    public static PaymentEvent completed(PaymentEvent event, JsonNode api) {
         return api.isMissingNode()
                 ? event
                 : new PaymentEvent(

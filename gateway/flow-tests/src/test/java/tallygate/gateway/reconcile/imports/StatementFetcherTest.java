@@ -214,7 +214,7 @@ class StatementFetcherTest {
         assertThat(stores.discrepancies().counts())
                 .extracting(count -> count.kind())
                 .containsExactly("callback-missing");
-        assertThat(folder.resolve("statements/shop/2026-05-02")).content().isEqualTo(CSV);
+        assertThat(folder.resolve("statements/shop/2026-05-02")).doesNotExist();
         assertThat(find(new FetchStore.Item("shop", DAY, "payouts"))).isPresent();
     }
 
@@ -540,6 +540,6 @@ class StatementFetcherTest {
         change("DELETE FROM statement_fetch");
         assertThat(round()).isFalse();
         assertThat(find(ITEM)).isEmpty();
-        assertThat(Files.exists(folder.resolve("statements/shop/2026-05-02"))).isTrue();
+        assertThat(folder.resolve("statements/shop/2026-05-02")).doesNotExist();
     }
 }

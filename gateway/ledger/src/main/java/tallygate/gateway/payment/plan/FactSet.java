@@ -16,6 +16,7 @@ import tallygate.callback.Announcement;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentFacts;
 import tallygate.gateway.ledger.Balance;
+import tallygate.gateway.ledger.DisputeRounds;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.Fact;
@@ -66,6 +67,11 @@ public final class FactSet {
                 .filter(fact -> !fact.isVoided())
                 .ifPresent(fact -> put(
                         fact.with(new Admission(State.VOIDED, fact.admission().carrierEvent()))));
+        renumberDisputes();
+    }
+
+    private void renumberDisputes() {
+        DisputeRounds.renumbered(facts.values()).forEach(this::put);
     }
 
     /** The event that an operator has rejected on this task. A task that the ledger created brings another's event. */
@@ -220,6 +226,7 @@ public final class FactSet {
                 voidRestOfMovement(fact);
             }
         }
+        renumberDisputes();
     }
 
     private void extendVoids() {

@@ -256,6 +256,10 @@ final class TaskDraft {
             booked = booked.booking()
                     .withOrderOfPayment(!order.equals(fact.reference().order()));
         }
+        if (task.progress().attempts() > (isOwnAttempt() ? 1 : 0)) {
+            String sentKey = task.info().keyDigest(task.booking().effectKey());
+            booked = sentKey.equals(booked.keyDigest(effectKey)) ? booked : booked.withFirstKey(sentKey);
+        }
         // A held task is booked again when it is released, and a rejected one is recognised by the flag.
         boolean isRestored = past == Past.VOIDED && !fact.isVoided();
         boolean staysHeld = task.isHeld() && action == Action.KEEP;

@@ -218,7 +218,7 @@ public final class StatementFetcher {
         Account account = feed.account();
         try {
             StatementImport.Imported imported =
-                    importer.importFile(account, new StatementImport.Request(file, item.day(), sha1, "fetch"), false);
+                    importer.importFile(account, StatementImport.Request.fetched(file, item.day(), sha1), false);
             finish(feed, leased, imported.days(), Outcome.TAKEN, Sentence.of("outcome.download.rows", imported.rows()));
         } catch (BadStatementException e) {
             Sentence why = Sentence.messageOf(e);

@@ -65,7 +65,23 @@ public final class StatementImport {
      * @param replace whether to discard the period's earlier imports of the same kind once this file is validated
      */
     public record Request(
-            Path file, Optional<Period> period, String sha1, String importedBy, String name, boolean replace) {
+            Path file,
+            Optional<Period> period,
+            String sha1,
+            String importedBy,
+            String name,
+            boolean replace,
+            boolean isFetched) {
+
+        public Request(
+                Path file, Optional<Period> period, String sha1, String importedBy, String name, boolean replace) {
+            this(file, period, sha1, importedBy, name, replace, false);
+        }
+
+        public static Request fetched(Path file, LocalDate day, String sha1) {
+            return new Request(
+                    file, Optional.of(Period.of(day)), sha1, "fetch", String.valueOf(file.getFileName()), false, true);
+        }
 
         public Request(Path file, LocalDate day, String sha1, String importedBy) {
             this(file, Optional.of(Period.of(day)), sha1, importedBy, String.valueOf(file.getFileName()), false);
@@ -142,7 +158,8 @@ public final class StatementImport {
                 account.merchants(),
                 request.sha1(),
                 account.options(),
-                account.dayOf(clock.instant()));
+                account.dayOf(clock.instant()),
+                request.isFetched());
         expected = new FileName(request.name()).zone().map(expected::in).orElse(expected);
         Validated file;
         try {

@@ -1,8 +1,11 @@
 package tallygate.gateway.reconcile.run;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
+import tallygate.gateway.ledger.DisputeRounds;
+import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.LocalPayment;
@@ -110,7 +115,7 @@ final class BatchMatcher {
         }
         byEffect = bookings(store, account, effects);
         repeated = store.repeatedPayments(account.source(), bookedOrders(read));
-        this.read = withBookedOrders(read);
+        this.read = withRounds(withBookedOrders(read));
         Set<String> orders = this.read.stream()
                 .map(stored -> stored.row().ids().order())
                 .filter(order -> !order.isEmpty())
@@ -147,6 +152,47 @@ final class BatchMatcher {
                 .map(stored -> stored.with(
                         named.getOrDefault(new Place(stored.file(), stored.row().line()), stored.row())))
                 .toList();
+    }
+
+    /** A dispute that was decided again has several rows under one id. Each takes the round that is nearest in time. */
+    private List<StoredStatementRow> withRounds(List<StoredStatementRow> rows) {
+        Map<String, List<LocalPayment>> rounds = new HashMap<>();
+        List<LocalPayment> first = byEffect.values().stream()
+                .filter(local -> EffectKey.parse(local.effect()).isOfDispute())
+                .toList();
+        for (int round = 2; !first.isEmpty(); round++) {
+            Map<String, LocalPayment> byKey = new HashMap<>();
+            for (LocalPayment local : first) {
+                byKey.put(
+                        DisputeRounds.ofRound(EffectKey.parse(local.effect()), round)
+                                .toString(),
+                        local);
+            }
+            Map<String, LocalPayment> later = bookings(store, account, byKey.keySet());
+            byEffect.putAll(later);
+            byKey.keySet().retainAll(later.keySet());
+            byKey.forEach((key, local) -> rounds.computeIfAbsent(local.effect(), _ -> new ArrayList<>(List.of(local)))
+                    .add(later.get(key)));
+            first = List.copyOf(byKey.values());
+        }
+        return rounds.isEmpty()
+                ? rows
+                : rows.stream()
+                        .map(stored -> stored.row()
+                                .ids()
+                                .firstIn(rounds)
+                                .map(own -> stored.with(inNearestRound(stored.row(), own)))
+                                .orElse(stored))
+                        .toList();
+    }
+
+    private static StatementRow inNearestRound(StatementRow row, List<LocalPayment> rounds) {
+        LocalPayment nearest = Collections.min(
+                rounds,
+                Comparator.comparing(
+                        local -> Duration.between(local.occurredAt().orElse(Instant.EPOCH), row.occurredAt())
+                                .abs()));
+        return row.withEffect(nearest.effect());
     }
 
     static Map<String, LocalPayment> bookings(StatementStore store, Account account, Collection<String> effects) {

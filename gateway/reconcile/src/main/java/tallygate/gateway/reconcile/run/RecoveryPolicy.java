@@ -113,10 +113,8 @@ final class RecoveryPolicy {
                 && known.related().parts().orderMinor() <= row.grossMinor()
                 && known.byOrder().getOrDefault(row.ids().order(), List.of()).stream()
                         .anyMatch(task -> task.collects() && task.hasAmountOf(row));
-        // A custom table may not use the ids of the callbacks.
-        boolean refundedUnderAnotherId =
-                account.format() instanceof StatementFormat.Mapped && exceedsListedRefunds(row, known);
-        return paidUnderAnotherId || refundedUnderAnotherId ? refusal("other-id") : Optional.empty();
+        // A custom table may not use the ids of the callbacks, and a spreadsheet rounds a long number.
+        return paidUnderAnotherId || exceedsListedRefunds(row, known) ? refusal("other-id") : Optional.empty();
     }
 
     /** Whether booking this refund would take the booked refunds above the total that the statements list. */

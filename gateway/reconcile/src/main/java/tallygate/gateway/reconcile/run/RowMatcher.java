@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
 import tallygate.callback.Sentence;
+import tallygate.gateway.ledger.DisputeRounds;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.reconcile.AgreedFee;
 import tallygate.gateway.reconcile.Category;
@@ -73,7 +74,7 @@ final class RowMatcher {
 
     MatchResult match(StatementRow row, Context known) {
         OptionalLong other = known.related().otherAmount();
-        if (row.kind().isSummed() && other.isPresent()) {
+        if (row.kind().isSummed() && other.isPresent() && !hasRounds(row, known)) {
             return new MatchResult.Contradiction(
                     Sentence.of("contradiction.row", Amounts.text(other.getAsLong(), row.currency())));
         }
@@ -107,6 +108,13 @@ final class RowMatcher {
             case REFUND_REVERSED -> compared(row, known).orElse(new MatchResult.RefundFailed(row.status()));
             case TEST -> new MatchResult.Environment();
         };
+    }
+
+    /** Whether the ledger has several movements in the row's direction under its dispute's id. */
+    private static boolean hasRounds(StatementRow row, Context known) {
+        return row.ids().effects().stream()
+                .map(effect -> DisputeRounds.ofRound(DisputeRounds.firstRound(EffectKey.parse(effect)), 2))
+                .anyMatch(second -> known.byEffect().containsKey(second.toString()));
     }
 
     private MatchResult payment(StatementRow row, Context known) {

@@ -5,6 +5,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,19 +52,22 @@ public final class Archives {
     private final MeteredStream upload;
     private final Visitor visitor;
     private final Path scratch;
+    private final Charset names;
     private long unpackedBytes;
     private int members;
 
-    private Archives(StatementLimits limits, Path scratch, InputStream upload, Visitor visitor) {
+    private Archives(StatementLimits limits, Path scratch, Charset names, InputStream upload, Visitor visitor) {
         this.scratch = scratch;
+        this.names = names;
         this.limits = limits;
         this.upload = new MeteredStream(upload, _ -> {});
         this.visitor = visitor;
     }
 
-    public static void unpack(InputStream upload, StatementLimits limits, Path scratch, Visitor visitor)
+    /** @param names of the files in a zip that does not mark them as UTF-8 */
+    public static void unpack(InputStream upload, StatementLimits limits, Path scratch, Charset names, Visitor visitor)
             throws IOException {
-        Archives archives = new Archives(limits, scratch, upload, visitor);
+        Archives archives = new Archives(limits, scratch, names, upload, visitor);
         try {
             archives.visit("", archives.upload, 0);
         } catch (EOFException e) {
@@ -87,7 +91,7 @@ public final class Archives {
         int members = 0;
         for (Path file : files) {
             try (InputStream in = Files.newInputStream(file)) {
-                Archives one = new Archives(limits, scratch, in, new IgnoringVisitor());
+                Archives one = new Archives(limits, scratch, StandardCharsets.UTF_8, in, new IgnoringVisitor());
                 one.visit("", one.upload, 0);
                 packed += one.upload.count();
                 unpacked += one.unpackedBytes;
@@ -229,11 +233,9 @@ public final class Archives {
         return new BadStatementException(Sentence.of("file.too-many-files", limits.membersMax()));
     }
 
-    /** Many archivers write UTF-8 or GBK names without saying so. */
-    private static String name(ZipEntry entry) {
+    /** The zip is opened with ISO 8859-1, which accepts any name, so only a name that is marked as UTF-8 has other characters. */
+    private String name(ZipEntry entry) {
         String raw = entry.getName();
-        return raw.chars().anyMatch(c -> c > 0xff)
-                ? raw
-                : new String(raw.getBytes(StandardCharsets.ISO_8859_1), TextLines.detect(raw));
+        return raw.chars().anyMatch(c -> c > 0xff) ? raw : new String(raw.getBytes(StandardCharsets.ISO_8859_1), names);
     }
 }

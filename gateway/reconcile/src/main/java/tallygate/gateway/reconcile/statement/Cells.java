@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import tallygate.callback.Sentence;
+import tallygate.config.text.Decoding;
 import tallygate.signature.LetterCase;
 
 /** The typed values of one row. Every error names the column and the value. */
@@ -18,6 +19,8 @@ public record Cells(Columns columns, TableReader.Row row, ReadContext context) {
     /** A spreadsheet writes a sign or a decimal separator. 4E123456789012345 is a valid PayPal id. */
     private static final Pattern DAMAGED_ID = Pattern.compile(
             "\\d+([.,]\\d+[eE][+-]?|[eE]\\+)\\d+|\\d{1,3}(,\\d{3}){3,8}|\\d{10,}[.,]0+|#(N/A|[A-Z/0]+[!?]|#+)");
+    /** Western text has single accented letters. Other text that is read in a wrong code page seldom does. */
+    private static final Pattern BEYOND_ONE_ACCENT = Pattern.compile("[^\\p{ASCII}À-ÿ]|\\P{ASCII}{2}");
 
     private static final int MAX_ID_BYTES = 600;
 
@@ -45,7 +48,15 @@ public record Cells(Columns columns, TableReader.Row row, ReadContext context) {
         if (mayBeNumber && DAMAGED_ID.matcher(id).matches()) {
             throw invalid(column, Sentence.of("file.id-rewritten"));
         }
+        if (id.indexOf(Decoding.UNDECODED) >= 0
+                || (context.isCharsetInDoubt() && BEYOND_ONE_ACCENT.matcher(id).find())) {
+            throw invalid(column, Sentence.of("file.charset"));
+        }
         return Normalizer.normalize(id, Normalizer.Form.NFC);
+    }
+
+    public static boolean isAscii(String text) {
+        return text.chars().allMatch(c -> c < 0x80);
     }
 
     /** An id that becomes part of an effect key. */
@@ -114,7 +125,7 @@ public record Cells(Columns columns, TableReader.Row row, ReadContext context) {
 
     /** @param zone applies unless the value names its own */
     public Instant time(String column, ZoneId zone) throws BadRowException {
-        return parse(column, text -> context.observe(context.times().parse(text, zone)));
+        return parse(column, text -> context.observe(context.times().parse(column, text, zone)));
     }
 
     /** A date and a time of day in separate columns. */
@@ -122,7 +133,8 @@ public record Cells(Columns columns, TableReader.Row row, ReadContext context) {
         LocalTime clock = parse(clockColumn, TimeParser::clock);
         return parse(
                 dateColumn,
-                text -> context.observe(context.times().parse(text, zone).with(clock)));
+                text -> context.observe(
+                        context.times().parse(dateColumn, text, zone).with(clock)));
     }
 
     /** A Beijing time that must lie in the expected period. */

@@ -80,8 +80,8 @@ public final class DelimitedTableReader implements TableReader {
             // WeChat Pay starts every value with a backtick, so a comma without one is part of a value.
             if (line.startsWith("`") && !line.contains(",\"`")) {
                 List<String> fields = List.of(BACKTICK_SEPARATOR.split(line, -1));
-                // A row of another width is the summary or damaged, unless a spreadsheet has padded or quoted it.
-                if (fields.size() == width || (!fields.getLast().contains(",") && !line.contains("\""))) {
+                // A row of another width is the summary or damaged, unless a spreadsheet has changed its cells.
+                if (fields.size() == width) {
                     return fields;
                 }
             }

@@ -1,5 +1,7 @@
 package tallygate.gateway.reconcile.statement;
 
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Optional;
@@ -52,6 +54,14 @@ public enum ProviderFormat implements StatementFormat {
     @Override
     public ZoneId zone() {
         return zone;
+    }
+
+    @Override
+    public Charset charset() {
+        // GB18030 is a superset of GBK.
+        return this == ALIPAY || this == ALIPAY_FUND || this == UNIONPAY
+                ? Charset.forName("GB18030")
+                : StandardCharsets.UTF_8;
     }
 
     @Override

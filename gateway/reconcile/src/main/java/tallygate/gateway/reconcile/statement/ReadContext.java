@@ -19,6 +19,9 @@ public final class ReadContext {
     /** A payout settles movements of up to this many days before it. */
     private static final int PAYOUT_REACH_DAYS = 90;
 
+    /** A row may be booked this many days from its own time. */
+    private static final int ROW_REACH_DAYS = 7;
+
     private final ExpectedStatement expected;
     private final ZoneId zone;
     private final int maxProblems;
@@ -31,6 +34,8 @@ public final class ReadContext {
     private int fileIndex = -1;
     private long rows;
     private boolean ambiguous;
+    private boolean isCharsetInDoubt;
+    private Optional<LocalDate> farDay = Optional.empty();
     private LocalDate firstDay = LocalDate.MAX;
     private LocalDate lastDay = LocalDate.MIN;
     private int maxDaysLate = -1;
@@ -72,6 +77,21 @@ public final class ReadContext {
         sink.startFile(name, report);
     }
 
+    public void setCharsetInDoubt(boolean isInDoubt) {
+        isCharsetInDoubt = isInDoubt;
+    }
+
+    boolean isCharsetInDoubt() {
+        return isCharsetInDoubt;
+    }
+
+    public void endTable() throws BadStatementException {
+        Optional<Sentence> swapped = times.swappedColumn();
+        if (swapped.isPresent()) {
+            throw new BadStatementException(swapped.get());
+        }
+    }
+
     public long position(long line) {
         return fileIndex * StatementRow.LINES_PER_FILE + line;
     }
@@ -83,6 +103,10 @@ public final class ReadContext {
         }
         if (latest.isEmpty() || row.occurredAt().isAfter(latest.get())) {
             latest = Optional.of(row.occurredAt());
+        }
+        if (farDay.isEmpty() && row.kind().isSummed() && expected.period().isPresent()) {
+            Period near = expected.period().get().widened(ROW_REACH_DAYS, ROW_REACH_DAYS);
+            farDay = Optional.of(LocalDate.ofInstant(row.occurredAt(), zone)).filter(day -> !near.contains(day));
         }
         if (problems.isEmpty()) {
             sink.row(row);
@@ -153,7 +177,8 @@ public final class ReadContext {
         }
     }
 
-    public void finish() throws BadStatementException {
+    /** @param listsPayouts the format's files list what a day's payouts consist of */
+    public void finish(boolean listsPayouts) throws BadStatementException {
         if (!problems.isEmpty()) {
             Sentence message = Sentence.clauses(problems);
             Notation learned = new Notation(times.order(), numbers.separator());
@@ -173,6 +198,10 @@ public final class ReadContext {
                 && !observed.get().widened(0, Math.max(0, maxDaysLate)).overlaps(period.get())) {
             throw new BadStatementException(Sentence.of(
                     "file.other-days", observed.get().sentence(), period.get().sentence(), zone));
+        }
+        if (farDay.isPresent() && !listsPayouts && !contents.contains(Contents.PAYOUT_ROWS) && !expected.isFetched()) {
+            throw new BadStatementException(Sentence.of(
+                    "file.far-days", farDay.get(), period.orElseThrow().sentence()));
         }
     }
 

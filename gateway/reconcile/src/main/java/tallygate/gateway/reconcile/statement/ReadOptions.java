@@ -1,5 +1,6 @@
 package tallygate.gateway.reconcile.statement;
 
+import java.nio.charset.Charset;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.regex.Pattern;
  * @param nonPaymentKinds row types and archive members that the operator declares irrelevant; {@code *} matches any
  *     text
  * @param currency of reports that show only a symbol; may be empty
+ * @param charset of uploaded files; empty to detect it
  */
 public record ReadOptions(
         Optional<ZoneId> zone,
@@ -21,13 +23,14 @@ public record ReadOptions(
         List<String> orderFields,
         String capture,
         List<String> nonPaymentKinds,
-        String currency) {
+        String currency,
+        Optional<Charset> charset) {
 
     public static final ReadOptions DEFAULT =
-            new ReadOptions(Optional.empty(), Notation.AUTO, List.of(), "", List.of(), "");
+            new ReadOptions(Optional.empty(), Notation.AUTO, List.of(), "", List.of(), "", Optional.empty());
 
     ReadOptions with(Optional<ZoneId> otherZone, Notation otherNotation) {
-        return new ReadOptions(otherZone, otherNotation, orderFields, capture, nonPaymentKinds, currency);
+        return new ReadOptions(otherZone, otherNotation, orderFields, capture, nonPaymentKinds, currency, charset);
     }
 
     /** The last segment of each order field, which is what reports name their columns after. */

@@ -1,5 +1,6 @@
 package tallygate.gateway.reconcile.statement;
 
+import java.nio.charset.Charset;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -21,6 +22,11 @@ public sealed interface StatementFormat permits ProviderFormat, StatementFormat.
         }
 
         @Override
+        public Charset charset() {
+            return mapping.charset();
+        }
+
+        @Override
         public int daysLate() {
             return 7;
         }
@@ -36,6 +42,9 @@ public sealed interface StatementFormat permits ProviderFormat, StatementFormat.
     default Optional<StatementFormat> fund() {
         return ProviderFormat.of(code() + "-fund").map(StatementFormat.class::cast);
     }
+
+    /** In which the provider writes its files. */
+    Charset charset();
 
     /** The default zone of a statement day. */
     ZoneId zone();

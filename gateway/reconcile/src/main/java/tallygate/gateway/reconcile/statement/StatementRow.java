@@ -149,6 +149,11 @@ public record StatementRow(
         return new StatementRow(line, kind, named, grossMinor, currency, fee, status, occurredAt, settlement, known);
     }
 
+    public StatementRow withEffect(String effect) {
+        var named = new RowIds(ids.transaction(), ids.original(), ids.order(), ids.refund(), List.of(effect));
+        return new StatementRow(line, kind, named, grossMinor, currency, fee, status, occurredAt, settlement, details);
+    }
+
     public StatementRow with(Details other) {
         return new StatementRow(line, kind, ids, grossMinor, currency, fee, status, occurredAt, settlement, other);
     }

@@ -9,6 +9,10 @@ import java.time.LocalTime;
 import java.time.Month;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tallygate.callback.Sentence;
@@ -42,6 +46,12 @@ public final class TimeParser {
     private DateOrder order;
     private int serialOffsetDays;
 
+    /** Whether the last date had its year last, with slashes or hyphens. */
+    private boolean isTextDate;
+
+    private final Map<String, String> textDates = new LinkedHashMap<>();
+    private final Map<String, Boolean> isConvertedUpTo12th = new HashMap<>();
+
     TimeParser(DateOrder order) {
         this.order = order;
     }
@@ -52,6 +62,32 @@ public final class TimeParser {
 
     public void startTable(TableReader table) {
         serialOffsetDays = table.uses1904Dates() ? 1462 : 0;
+        textDates.clear();
+        isConvertedUpTo12th.clear();
+    }
+
+    /**
+     * The same for a column's cell. A spreadsheet that expects the other order of day and month converts the dates that
+     * it can, which have a day up to 12, and leaves the rest as text. So one column must not have both kinds.
+     */
+    public ZonedDateTime parse(String column, String value, ZoneId zone) throws BadRowException {
+        isTextDate = false;
+        ZonedDateTime time = parse(value, zone);
+        int day = time.getDayOfMonth();
+        if (day > 12 && isTextDate) {
+            textDates.putIfAbsent(column, value);
+        } else if (!isTextDate && day != time.getMonthValue()) {
+            isConvertedUpTo12th.merge(column, day <= 12, Boolean::logicalAnd);
+        }
+        return time;
+    }
+
+    /** The problem of a column whose days and months are swapped, in the table that has just been read. */
+    Optional<Sentence> swappedColumn() {
+        return textDates.entrySet().stream()
+                .filter(text -> isConvertedUpTo12th.getOrDefault(text.getKey(), false))
+                .map(text -> Sentence.of("file.swapped-dates", text.getKey(), text.getValue()))
+                .findFirst();
     }
 
     /** A date without a time means the start of that day. */
@@ -110,6 +146,7 @@ public final class TimeParser {
         if (date.usePattern(YEAR_LAST).matches()) {
             int first = number(date, 1);
             int second = number(date, 3);
+            isTextDate = !date.group(2).equals(".");
             boolean dayFirst = first == second || date.group(2).equals(".") || isDayFirst(first, second);
             return LocalDate.of(year(date.group(4)), dayFirst ? second : first, dayFirst ? first : second);
         }

@@ -50,7 +50,8 @@ class CompletenessTest extends ReconcileRig {
                 Set.of(),
                 SampleAccounts.rules(prefix, 3, recovering, 100),
                 List.of(SampleAccounts.target("shop", "stripe")),
-                new ReadOptions(Optional.empty(), Notation.AUTO, List.of(), "", List.of(nonPaymentKinds), ""),
+                new ReadOptions(
+                        Optional.empty(), Notation.AUTO, List.of(), "", List.of(nonPaymentKinds), "", Optional.empty()),
                 Map.of());
     }
 

@@ -6,6 +6,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,7 +121,10 @@ class LargeBillTest {
         Written bill = new Written(of);
         long lineBytes = of.row().getBytes(of.charset()).length;
         long[] max = new long[2];
-        long rows = SampleAccounts.statementReader().read(of.format(), bill, Read.expected("2026-05-02"), _ -> {
+        // An upload goes through a file on disk first, for the charset's detector.
+        var day = LocalDate.of(2026, 5, 2);
+        var fetched = new ExpectedStatement(Optional.of(Period.of(day)), Set.of(), "", ReadOptions.DEFAULT, day, true);
+        long rows = SampleAccounts.statementReader().read(of.format(), bill, fetched, _ -> {
             max[0] = Math.max(max[0], bill.bytes - max[1] * lineBytes);
             max[1]++;
         });

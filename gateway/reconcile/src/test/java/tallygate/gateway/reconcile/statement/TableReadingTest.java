@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -101,6 +102,78 @@ class TableReadingTest {
         Read.refusal(STRIPE, HEADER + ROW.replace(value, replacement), DAY).hasMessageContaining(message);
     }
 
+    private static ExpectedStatement may(Optional<Charset> charset) {
+        var options = new ReadOptions(Optional.empty(), Notation.AUTO, List.of(), "", List.of(), "", charset);
+        var month = new Period(DAY.lastDay().withDayOfMonth(1), DAY.lastDay().withDayOfMonth(31));
+        return new ExpectedStatement(Optional.of(month), Set.of(), "", options, month.last(), false);
+    }
+
+    private static String rowsOn(String... days) {
+        return HEADER
+                + Stream.of(days)
+                        .map(day -> day + ",eur,5,charge,ch_" + day.hashCode() + ",A\n")
+                        .collect(Collectors.joining());
+    }
+
+    /** The 3rd and the 21st of May, after a spreadsheet that expects the day first. */
+    @Test
+    void refusesSwappedDaysAndMonths() {
+        var anyDays = new ExpectedStatement(Optional.empty(), Set.of(), "", ReadOptions.DEFAULT, DAY.lastDay(), false);
+        for (byte[] file : List.of(
+                workbook(false, rowsOn("46086", "05/21/2026")),
+                utf8(rowsOn("05.03.2026", "05/21/2026")),
+                utf8(rowsOn("2026-03-05", "05/21/2026")))) {
+            Read.refusal(STRIPE, file, anyDays).hasMessageContaining("day and month swapped");
+        }
+        assertThat(Read.rows(STRIPE, rowsOn("2026-05-03", "2026-05-20", "05/21/2026"), anyDays))
+                .hasSize(3);
+    }
+
+    @Test
+    void refusesARowFarOutsideTheNamedPeriod() {
+        Read.refusal(STRIPE, rowsOn("2026-03-05", "2026-05-05"), may(Optional.empty()))
+                .hasMessageContaining("2026-03-05, far outside the named period");
+        assertThat(Read.rows(STRIPE, rowsOn("2026-04-29", "2026-05-05"), may(Optional.empty())))
+                .hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "windows-1251, Анна Попова",
+        "GBK, 陆平",
+        "GBK, 订",
+        "Shift_JIS, 注文",
+        "TIS-620, สมชาย",
+        "windows-1253, Γιώργος"
+    })
+    void aCodePageMattersOnlyInAColumnThatIsRead(Charset charset, String text) {
+        String header = HEADER.strip() + ",customer_name\n";
+        String row = "2026-05-21 18:00:00,eur,5,charge,ch_1,%s,%s\n";
+        byte[] inOrder = (header + row.formatted("A-" + text, "Ann")).getBytes(charset);
+
+        assertThat(read(STRIPE, (header + row.formatted("A-1", text)).getBytes(charset)))
+                .hasSize(1);
+        assertThat(Read.rows(STRIPE, inOrder, may(Optional.of(charset)))
+                        .getFirst()
+                        .ids()
+                        .order())
+                .isEqualTo("A-" + text);
+        // These two characters are also valid UTF-8, which nothing can tell.
+        if (!text.equals("陆平")) {
+            Read.refusal(STRIPE, inOrder, DAY).hasMessageContaining("set the account's charset");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GBK, 订单号商品支付会员充值", "Shift_JIS, 注文番号の商品です", "EUC-KR, 주문번호상품회원"})
+    void detectsAnEastAsianCharsetFromEnoughText(Charset charset, String order) {
+        byte[] file = (HEADER + ROW.replace("Thé-1", order).repeat(4)).getBytes(charset);
+
+        assertThat(Read.rows(STRIPE, file, DAY))
+                .extracting(row -> row.ids().order())
+                .containsOnly(order);
+    }
+
     @Test
     void refusesRowsAboveTheHeaderAndWrongTotals() {
         Read.refusal(STRIPE, ROW + HEADER, DAY).hasMessageContaining("above the header");
@@ -123,13 +196,14 @@ class TableReadingTest {
 
     @Test
     void readsTheOrderFromTheEndpointsOrderField() {
-        var options = new ReadOptions(Optional.empty(), Notation.AUTO, List.of("metadata.cart"), "", List.of(), "");
+        var options = new ReadOptions(
+                Optional.empty(), Notation.AUTO, List.of("metadata.cart"), "", List.of(), "", Optional.empty());
         String file = HEADER.strip() + ",payment_metadata[cart]\n" + ROW.strip() + ",C-7";
         assertThat(Read.rows(
                         STRIPE,
                         file,
                         new ExpectedStatement(
-                                Optional.of(Period.of(DAY.lastDay())), Set.of(), "", options, DAY.lastDay())))
+                                Optional.of(Period.of(DAY.lastDay())), Set.of(), "", options, DAY.lastDay(), false)))
                 .extracting(row -> row.ids().order())
                 .containsExactly("C-7");
     }

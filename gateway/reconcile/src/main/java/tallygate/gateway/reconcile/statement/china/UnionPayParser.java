@@ -19,6 +19,7 @@ import tallygate.gateway.reconcile.statement.BadRowException;
 import tallygate.gateway.reconcile.statement.Contents;
 import tallygate.gateway.reconcile.statement.Fee;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.ReadContext;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
@@ -60,7 +61,12 @@ public final class UnionPayParser {
         String of(byte[] line) {
             return offset >= line.length
                     ? ""
-                    : new String(line, offset, Math.min(length, line.length - offset), TextLines.GB18030).strip();
+                    : new String(
+                                    line,
+                                    offset,
+                                    Math.min(length, line.length - offset),
+                                    ProviderFormat.UNIONPAY.charset())
+                            .strip();
         }
     }
 
@@ -84,22 +90,11 @@ public final class UnionPayParser {
         context.requireDayCovered(0);
         for (String line = lines.next(); line != null; line = lines.next()) {
             if (!line.isBlank()) {
-                byte[] bytes = gbkBytes(line);
+                byte[] bytes = line.getBytes(StandardCharsets.ISO_8859_1);
                 context.attempt(
                         lines.number(), () -> context.emit(parse(bytes, context.position(lines.number()), context)));
             }
         }
-    }
-
-    /** Restores the byte offsets of a line that an editor saved as Unicode. */
-    private static byte[] gbkBytes(String line) {
-        if (line.chars().anyMatch(c -> c > 0xff)) {
-            return line.getBytes(TextLines.GB18030);
-        }
-        byte[] bytes = line.getBytes(StandardCharsets.ISO_8859_1);
-        return bytes.length != RECORD_BYTES && TextLines.detect(line).equals(StandardCharsets.UTF_8)
-                ? new String(bytes, StandardCharsets.UTF_8).getBytes(TextLines.GB18030)
-                : bytes;
     }
 
     private static StatementRow parse(byte[] line, long position, ReadContext context) throws BadRowException {

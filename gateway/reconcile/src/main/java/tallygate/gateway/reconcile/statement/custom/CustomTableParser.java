@@ -174,7 +174,7 @@ public final class CustomTableParser extends FlatReportParser {
         } catch (DateTimeException _) {
             // A spreadsheet rewrites dates in its own format.
             try {
-                return context.times().parse(text, mapping.zone());
+                return context.times().parse(mapping.column("time"), text, mapping.zone());
             } catch (BadRowException e) {
                 throw new BadRowException(Sentence.of("file.or-time-format", e.reason()), e.isAmbiguous());
             }

@@ -3,8 +3,10 @@ package tallygate.gateway.reconcile.statement.reader;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.time.Instant;
@@ -14,8 +16,11 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.mozilla.universalchardet.UniversalDetector;
 import tallygate.callback.Sentence;
 import tallygate.gateway.reconcile.statement.Archives;
 import tallygate.gateway.reconcile.statement.BadStatementException;
@@ -50,7 +55,7 @@ public final class StatementReader {
     private final StatementLimits limits;
     private final Path scratch;
 
-    /** @param scratch where zip and xlsx files are spooled */
+    /** @param scratch where files are spooled */
     public StatementReader(StatementLimits limits, Path scratch) {
         this.limits = limits;
         this.scratch = scratch;
@@ -74,7 +79,7 @@ public final class StatementReader {
             throws IOException {
         ReadContext context = new ReadContext(expected, format.zone(), limits.problemsMax(), sink);
         Upload upload = new Upload(format, context);
-        Archives.unpack(file, limits, scratch, upload);
+        Archives.unpack(file, limits, scratch, format.charset(), upload);
         upload.finish();
         sink.finish(context.days());
         return context.rows();
@@ -87,7 +92,7 @@ public final class StatementReader {
                 new ReadContext(new ExpectedStatement(LocalDate.EPOCH, Set.of(), ""), format.zone(), 1, _ -> {}));
         upload.headerOnly = true;
         try {
-            Archives.unpack(file, limits, scratch, upload);
+            Archives.unpack(file, limits, scratch, format.charset(), upload);
         } catch (BadStatementException _) {
             // Problems are reported when the file is read.
         }
@@ -133,11 +138,33 @@ public final class StatementReader {
                 UnionPayParser.read(new TextLines(content, StandardCharsets.ISO_8859_1, maxChars), context);
                 return true;
             }
-            Charset charset =
-                    format instanceof StatementFormat.Mapped(var mapping) ? mapping.charset() : StandardCharsets.UTF_8;
+            Optional<Charset> declared = context.expected().isFetched()
+                    ? Optional.of(format.charset())
+                    : context.expected().options().charset();
+            if (declared.isPresent()) {
+                return readTable(name, delimited(content, declared.get()), false);
+            }
+            // The first character beyond ASCII may be far down the file, so the detector needs all of it.
+            Path file = Files.createTempFile(Files.createDirectories(scratch), "tallygate-statement", ".txt");
+            try (OutputStream out = Files.newOutputStream(file);
+                    InputStream in = Files.newInputStream(file)) {
+                content.transferTo(out);
+                String detected = Objects.requireNonNullElse(
+                        UniversalDetector.detectCharset(file), format.charset().name());
+                Charset charset = Charset.forName(detected, format.charset());
+                return readTable(
+                        name,
+                        delimited(in, charset),
+                        charset.canEncode() && charset.newEncoder().maxBytesPerChar() == 1);
+            } finally {
+                Files.delete(file);
+            }
+        }
+
+        private TableReader delimited(InputStream content, Charset charset) throws IOException {
             char separator = format instanceof StatementFormat.Mapped(var mapping) ? mapping.separator() : ',';
-            return readTable(
-                    name, new DelimitedTableReader(new TextLines(content, charset, maxChars), separator, maxChars));
+            int maxChars = limits.lineCharsMax();
+            return new DelimitedTableReader(new TextLines(content, charset, maxChars), separator, maxChars);
         }
 
         @Override
@@ -145,7 +172,7 @@ public final class StatementReader {
             if (!context.expected().sha1().isEmpty()) {
                 throw new BadStatementException(Sentence.of("file.sha1-workbook"));
             }
-            readTable(name, table);
+            readTable(name, table, false);
         }
 
         @Override
@@ -153,9 +180,10 @@ public final class StatementReader {
             skip(name, Sentence.of("file.is-type", subject(name), type));
         }
 
-        private boolean readTable(String name, TableReader table) throws IOException {
+        /** @param isGuessed the detector has named a single-byte code page, which it often gets wrong */
+        private boolean readTable(String name, TableReader table, boolean isGuessed) throws IOException {
             try {
-                return findAndParse(name, table);
+                return findAndParse(name, table, isGuessed);
             } catch (BadStatementException e) {
                 String message = String.valueOf(e.getMessage());
                 throw message.startsWith(name)
@@ -164,7 +192,7 @@ public final class StatementReader {
             }
         }
 
-        private boolean findAndParse(String name, TableReader table) throws IOException {
+        private boolean findAndParse(String name, TableReader table, boolean isGuessed) throws IOException {
             List<TableReader.Row> preamble = new ArrayList<>();
             for (var row = table.next(); row != null && preamble.size() <= MAX_PREAMBLE_ROWS; row = table.next()) {
                 Columns header = new Columns(row.fields());
@@ -183,6 +211,8 @@ public final class StatementReader {
                     return true;
                 }
                 context.startFile(name, report.name());
+                // A known header with other characters confirms the guess.
+                context.setCharsetInDoubt(isGuessed && row.fields().stream().allMatch(Cells::isAscii));
                 ReportParser parser = factory.create(header, context);
                 parse(parser, preamble, parser.columns(header), table);
                 return true;
@@ -217,6 +247,7 @@ public final class StatementReader {
                 context.attempt(row.line(), () -> parser.row(cells));
             }
             parser.finish();
+            context.endTable();
         }
 
         private static Sentence subject(String name) {
@@ -235,7 +266,7 @@ public final class StatementReader {
             if (!found || (format.isFund() && !unread.isEmpty())) {
                 throw wrongFile();
             }
-            context.finish();
+            context.finish(format.isDatedByPayout());
             Instant time = context.undated();
             LocalDate day =
                     context.expected().period().map(Period::last).orElse(LocalDate.ofInstant(time, context.zone()));

@@ -2,10 +2,14 @@ package tallygate.gateway.reconcile.statement.china;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.reconcile.statement.ExpectedStatement;
 import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.Read;
@@ -39,6 +43,19 @@ class WechatBillTest {
         assertThat(row.ids().order()).isEqualTo("PG-1");
         assertThat(row.fee().amount().orElseThrow()).isEqualByComparingTo("0.06");
         assertThat(row.occurredAt()).isEqualTo(Instant.parse("2026-05-02T01:12:44Z"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "GBK"})
+    void readsABillWhoseAmountsLostTheirBackticks(String savedAs) {
+        String summable = whole().replace("\uFEFF", "")
+                .lines()
+                .map(line -> line.replace(",`100.00", ",100").replaceAll(",`([^`]*,[^`]+)(?=,`)(?<!,100)", ",\"`$1\""))
+                .collect(Collectors.joining("\r\n"));
+
+        assertThat(summable).contains(",100,");
+        assertThat(Read.rows(WECHAT, summable.getBytes(Charset.forName(savedAs)), DAY))
+                .isEqualTo(Read.rows(WECHAT, whole(), DAY));
     }
 
     @Test
@@ -121,13 +138,13 @@ class WechatBillTest {
         String other = PAID.replace("1900000555", "1900000999");
         String yesterday = PAID.replace("2026-05-02", "2026-05-01");
         String sheet = PAID.replace("420001", "4.20001E+27");
-        String short_ = PAID.substring(0, PAID.lastIndexOf(",`"));
+        String short_ = "`2026-05-02 09:12:44,`wx1,`1900000555";
 
         Read.refusal(WECHAT, StatementFixtures.wechat(List.of(other, yesterday, sheet, short_), SUMS), DAY)
                 .hasMessageContaining("line 2: merchant 1900000999 is not in the account's merchants")
                 .hasMessageContaining("line 3: 交易时间 is '2026-05-01 09:12:44': not on the statement day 2026-05-02")
                 .hasMessageContaining("line 4: 微信订单号 is '4.20001E+27': a spreadsheet has rewritten this id")
-                .hasMessageContaining("line 5: has 26 fields, the header has 27");
+                .hasMessageContaining("line 5: has 3 fields, the header has 27");
     }
 
     @Test

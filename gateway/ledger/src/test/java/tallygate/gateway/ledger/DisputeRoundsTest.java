@@ -1,0 +1,50 @@
+package tallygate.gateway.ledger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static tallygate.gateway.ledger.FactBuilder.effect;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DisputeRoundsTest {
+    /** T takes and R returns, in the order of time. Lower case was stored by 0.12.0, and a star marks a voided event. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        T T R R   | 0
+        T R T T   | -100
+        T R* T    | -100
+        T R T* R  | 0
+        T* R T    | -100
+        t r t     | 0
+        r t       | 0
+        t r T     | -100
+        t r t R   | 0
+        r T       | -100
+        t r t T R | 0
+        """)
+    void onlyAnAdmittedEventOfThisVersionStartsARound(String history, long net) {
+        List<Fact> facts = new ArrayList<>();
+        for (String step : history.split(" ")) {
+            FactBuilder fact = step.matches("[Tt].?")
+                    ? effect("charged-back:d", 100)
+                    : effect("chargeback-reversed:d", 100).reverses("charged-back:d");
+            fact.id("e" + facts.size()).at(facts.size());
+            if (Character.isUpperCase(step.charAt(0))) {
+                fact.basis(Report.Basis.LATEST_STATE);
+            }
+            facts.add(step.endsWith("*") ? fact.build().with(Fact.Admission.MOVEMENT_VOIDED) : fact.build());
+        }
+
+        for (Fact changed : DisputeRounds.renumbered(facts)) {
+            facts.replaceAll(fact -> fact.eventId().equals(changed.eventId()) ? changed : fact);
+        }
+
+        assertThat(DisputeRounds.renumbered(facts)).isEmpty();
+        assertThat(EntryRules.enter(Balance.of(facts), List.of()).stream()
+                        .mapToLong(entry -> entry.amount().minor())
+                        .sum())
+                .isEqualTo(net);
+    }
+}
