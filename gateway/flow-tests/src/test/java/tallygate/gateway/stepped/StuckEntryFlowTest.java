@@ -119,7 +119,7 @@ class StuckEntryFlowTest {
         settle();
 
         assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("A", 900L));
-        assertThat(open()).extracting(item -> item.path("kind").asText()).contains("callback-missing");
+        assertThat(open()).extracting(item -> item.path("kind").asText()).contains("refund-unknown");
     }
 
     @Test
