@@ -68,7 +68,8 @@ if [ $server = spare ]; then
   state="The trial failed. Your database and gateways are untouched."
 else
   echo "This stops the gateways, and replaces all their data with $backup."
-  echo "If the server still has later binary logs, they are replayed too."
+  echo "If the server still has later binary logs of the same database, they are replayed too."
+  echo "Payments that a new database has taken, as after a wipe, are lost until you recover them."
   echo "To end before a mistake, add --stop-at LOG:POSITION. All that came later is then lost, payments too, until you recover it."
   printf 'Type "replace" to go on: '
   read -r answer || :

@@ -33,6 +33,10 @@ public record RouteFacts(PaymentInfo info) {
         return info.with(PaymentFlag.IGNORED, true);
     }
 
+    public PaymentInfo asDeclined() {
+        return asIgnored().with(PaymentFlag.NOT_SELECTED, true);
+    }
+
     /** So that no change of {@code select} brings the task back. */
     public PaymentInfo withoutDecline() {
         return isDeclinedBySelect()

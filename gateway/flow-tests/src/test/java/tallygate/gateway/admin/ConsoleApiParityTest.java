@@ -42,6 +42,7 @@ class ConsoleApiParityTest {
 
     /** Pages whose API counterpart has another path. */
     private static final Map<String, List<String>> OTHER_WORDS = Map.ofEntries(
+            Map.entry("POST /payments", List.of("POST /api/v1/payments/search")),
             Map.entry("GET /payments/totals", List.of("GET /api/v1/ledger/totals")),
             Map.entry("GET /payments/entries", List.of("GET /api/v1/ledger/entries")),
             Map.entry("GET /payments.csv", List.of("GET /api/v1/ledger/export")),

@@ -116,13 +116,9 @@ class ChatMentionTest {
 
     @ParameterizedTest
     @EnumSource
-    void aSplitMessageMentionsOnceAndLosesNothing(ChatKind kind) throws InterruptedException {
+    void aMessageThatIsCutKeepsItsMention(ChatKind kind) throws InterruptedException {
         List<JsonNode> parts = send(kind, "all", message(Collections.nCopies(120, CRITICAL), List.of()));
-        assertThat(parts.getFirst().toString()).containsPattern(ANY_MENTION);
-        assertThat(parts.subList(1, parts.size()).toString())
-                .contains("order-7")
-                .doesNotContainPattern(ANY_MENTION);
-        assertThat(parts.toString().split("order-7", -1)).hasSize(121);
+        assertThat(parts).singleElement().asString().contains("order-7").containsPattern(ANY_MENTION);
         if (kind == ChatKind.WECOM) {
             assertThat(parts.getFirst().at("/text/content").asText().getBytes(StandardCharsets.UTF_8).length)
                     .isBetween(1, 2048);

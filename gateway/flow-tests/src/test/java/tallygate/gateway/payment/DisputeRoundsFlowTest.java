@@ -130,6 +130,19 @@ class DisputeRoundsFlowTest {
         runs.forEach((account, order) -> assertThat(net(account))
                 .as("after %s", order.stream().map(events::indexOf).toList())
                 .isEqualTo(order.size() == 4 ? 9000 : 0));
+        // Two reversals that both wait for a chargeback cannot be told apart, and these IPN messages have no time.
+        runs.values().removeIf(order -> events.indexOf(order.get(0)) % 2 == 1 && events.indexOf(order.get(1)) % 2 == 1);
+        for (String account : provider.equals("paypal-ipn") ? List.<String>of() : runs.keySet()) {
+            assertThat(cluster.gateway()
+                            .column("SELECT SUM(delta_minor) FROM ledger_entry WHERE account = '" + account
+                                    + "' AND kind LIKE 'charge%' GROUP BY DATE(occurred_at) ORDER BY"
+                                    + " DATE(occurred_at)"))
+                    .as(
+                            "each day's money after %s",
+                            runs.get(account).stream().map(events::indexOf).toList())
+                    .isEqualTo(List.of("-9000", "9000", "-9000", "9000")
+                            .subList(0, runs.get(account).size()));
+        }
         assertThat(cluster.received("orders", provider + ".0"))
                 .as("in order, each event brings its own movement")
                 .extracting(call -> call.body().at("/effect/deltaMinor").asLong())

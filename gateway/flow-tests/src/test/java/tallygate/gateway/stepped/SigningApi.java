@@ -147,7 +147,7 @@ public final class SigningApi {
         String day = asked.replaceFirst("(?s).*?(\\d{4}-\\d\\d-\\d\\d).*", "$1");
         String link = "http://" + request.headers().getFirst("Host") + "/v3/billdownload/file?day=" + day;
         if (asked.startsWith("/v3/billdownload")) {
-            return new Reply(200, Map.of(), bill(day));
+            return isAlipay ? Reply.gbk(bill(day)) : new Reply(200, Map.of(), bill(day));
         }
         return isAlipay ? asAlipay(asked, day, link) : asWechatPay(request, day, link);
     }

@@ -22,6 +22,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import tallygate.config.text.Decoding;
 import tallygate.gateway.json.PlainJson;
 
 /** An HTTP server that stands in for receivers, saga participants and providers' APIs. It records every call. */
@@ -32,6 +33,10 @@ public final class StubReceiver implements AutoCloseable {
 
         public static Reply of(int status) {
             return new Reply(status, Map.of(), "");
+        }
+
+        public static Reply gbk(String body) {
+            return new Reply(200, Map.of("Content-Type", "text/plain;charset=GBK"), body);
         }
 
         public static Reply json(String body) {
@@ -155,7 +160,8 @@ public final class StubReceiver implements AutoCloseable {
                 releases.acquireUninterruptibly();
             }
             if (!reply.equals(Reply.DROP)) {
-                byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
+                byte[] body =
+                        reply.body().getBytes(Decoding.charsetOf(reply.headers().getOrDefault("Content-Type", "")));
                 reply.headers().forEach(exchange.getResponseHeaders()::set);
                 exchange.sendResponseHeaders(reply.status(), body.length == 0 ? -1 : body.length);
                 exchange.getResponseBody().write(body);

@@ -17,7 +17,7 @@ paypal-ipn:
 adyen:
   paid: '{"live":"true","notificationItems":[{"NotificationRequestItem":{"eventCode":"CAPTURE","pspReference":"C1","originalReference":"P1","merchantReference":"A-7","amount":{"currency":"EUR","value":9000},"success":"true"}}]}'
   body: '{"live":"true","notificationItems":[{"NotificationRequestItem":{"eventCode":"WORD","eventDate":"TIME","pspReference":"DROUND","originalReference":"P1","merchantReference":"A-7","amount":{"currency":"EUR","value":9000},"success":"true"}}]}'
-  words: { taken: CHARGEBACK, returned: CHARGEBACK_REVERSED, unknown: CHARGEBACK_SHARED }
+  words: { taken: CHARGEBACK, returned: CHARGEBACK_REVERSED, unknown: PREARBITRATION_SHARED }
 airwallex:
   paid: '{"id":"e0","name":"payment_intent.succeeded","data":{"object":{"id":"int_1","merchant_order_id":"A-7","amount":90,"currency":"EUR"}}}'
   body: '{"id":"eSTEP","created_at":"TIME","name":"payment_dispute.WORD","data":{"object":{"id":"d1","payment_intent_id":"int_1","stage":"CHARGEBACK","amount":90,"currency":"EUR"}}}'

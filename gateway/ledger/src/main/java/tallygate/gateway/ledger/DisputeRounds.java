@@ -22,12 +22,16 @@ public final class DisputeRounds {
 
     /** Within one instant, the money is taken before it comes back. */
     private static final Comparator<Fact> BY_TIME = Comparator.comparing(Fact::time)
-            .thenComparing(fact -> report(fact).effect().sign())
+            .thenComparingInt(fact -> report(fact).effect().sign())
             .thenComparing(Fact::eventId);
 
     private DisputeRounds() {}
 
-    /** Those of a payment's facts that need another key, with that key. */
+    /**
+     * Those of a payment's facts that need another key, with that key.
+     *
+     * @param facts in the order of their arrival
+     */
     public static List<Fact> renumbered(Iterable<Fact> facts) {
         List<Fact> disputes = new ArrayList<>();
         for (Fact fact : facts) {
@@ -35,21 +39,45 @@ public final class DisputeRounds {
                 disputes.add(fact);
             }
         }
-        disputes.sort(BY_TIME);
+        Map<Fact, Integer> byTime =
+                roundsByTime(disputes.stream().sorted(BY_TIME).toList());
+        // Rounds are numbered as they arrived, so that an entry keeps its key and date when an earlier round comes
+        // late.
+        // The first key stays with an event that is no step, and with a round from before the account's opening.
+        Map<EffectKey, List<Integer>> arrived = new HashMap<>();
+        for (Fact fact : disputes) {
+            if (!report(fact).isDisputeStep() || fact.source() == Fact.Source.OPENING) {
+                arrived.put(firstRound(report(fact).effect()), new ArrayList<>(List.of(0)));
+            }
+        }
         List<Fact> changed = new ArrayList<>();
+        for (Fact fact : disputes) {
+            EffectKey key = firstRound(report(fact).effect());
+            List<Integer> rounds = arrived.computeIfAbsent(key, _ -> new ArrayList<>());
+            Integer round = byTime.getOrDefault(fact, 0);
+            if (!rounds.contains(round)) {
+                rounds.add(round);
+            }
+            EffectKey own = ofRound(key, rounds.indexOf(round) + 1);
+            if (report(fact).isDisputeStep() && !own.equals(report(fact).effect())) {
+                changed.add(fact.with(report(fact).withEffect(own)));
+            }
+        }
+        return changed;
+    }
+
+    /** For each step, how often the money had moved in its direction before its own movement. */
+    private static Map<Fact, Integer> roundsByTime(List<Fact> sorted) {
+        Map<Fact, Integer> byFact = new HashMap<>();
         Map<EffectKey, Integer> rounds = new HashMap<>();
         Map<EffectKey, Report> first = new HashMap<>();
         Set<EffectKey> ended = new HashSet<>();
-        for (Fact fact : disputes) {
+        for (Fact fact : sorted) {
             Report report = report(fact);
             EffectKey key = firstRound(report.effect());
             boolean isFirst = first.putIfAbsent(key, report) == null;
             if (report.isDisputeStep()) {
-                int round = ended.remove(key) ? rounds.merge(key, 1, Integer::sum) : rounds.getOrDefault(key, 0);
-                EffectKey own = ofRound(key, round + 1);
-                if (!own.equals(report.effect())) {
-                    changed.add(fact.with(report.withEffect(own)));
-                }
+                byFact.put(fact, ended.remove(key) ? rounds.merge(key, 1, Integer::sum) : rounds.getOrDefault(key, 0));
             }
             if ((isFirst || report.isDisputeStep()) && fact.admission().state() == Fact.Admission.State.ADMITTED) {
                 first.forEach((other, earlier) -> {
@@ -59,7 +87,7 @@ public final class DisputeRounds {
                 });
             }
         }
-        return changed;
+        return byFact;
     }
 
     /** At PayPal, each chargeback has an id of its own, and the dispute's reversal names any. */

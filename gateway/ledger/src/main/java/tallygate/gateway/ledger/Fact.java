@@ -129,8 +129,12 @@ public record Fact(
         return isAdjustment() && report.map(Report::basis).equals(Optional.of(Report.Basis.CAPTURED_FUNDS));
     }
 
+    /** A dispute that began before the opening can still move money again after it. */
     public boolean isOpening() {
-        return source == Source.OPENING;
+        return source == Source.OPENING
+                && report.map(Report::effect)
+                        .filter(effect -> !effect.equals(DisputeRounds.firstRound(effect)))
+                        .isEmpty();
     }
 
     public boolean isVoided() {

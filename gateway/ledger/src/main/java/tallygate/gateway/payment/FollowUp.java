@@ -41,7 +41,9 @@ public record FollowUp(
          */
         REPEAT,
         /** Records that the entry ended undelivered, and keeps its effect key taken in case of a rollback. */
-        UNDELIVERED
+        UNDELIVERED,
+        /** The route's {@code select} has declined the payment. The task ends like its others, and is reopened with them. */
+        DECLINED
     }
 
     public NewTask task() {
@@ -59,7 +61,7 @@ public record FollowUp(
         String eventId = EVENT_ID_PREFIX
                 + entry.key()
                 + switch (purpose) {
-                    case DELIVER -> "";
+                    case DELIVER, DECLINED -> "";
                     case REPEAT -> REPEAT_SUFFIX;
                     case UNDELIVERED -> UNDELIVERED_SUFFIX;
                 };
@@ -89,7 +91,7 @@ public record FollowUp(
                 scope + ":" + entry.key(),
                 new RawRequest("", "", "", "", List.of(), content, ""),
                 new NewTask.Start.Due(),
-                info);
+                purpose == Purpose.DECLINED ? info.route().asDeclined() : info);
     }
 
     private byte[] content() {

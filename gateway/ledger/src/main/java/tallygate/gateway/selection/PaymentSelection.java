@@ -148,6 +148,7 @@ public final class PaymentSelection {
                 ? Map.of()
                 : store.change(
                         payment.taskIds(),
+                        earlier::presentName,
                         stored -> decisions(
                                 new SelectionRules(evidence, earlier.complete(stored), waiting), storesDefaults));
         var rules = new SelectionRules(evidence, earlier.complete(before), waiting);

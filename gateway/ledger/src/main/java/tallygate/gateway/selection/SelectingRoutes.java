@@ -24,14 +24,14 @@ import tallygate.gateway.task.EffectKeys;
 public record SelectingRoutes(Map<String, Selector> byRoute, String main, Set<String> fed) {
     public record Selector(SelectExpression expression, Duration waitMax) {}
 
-    /** @param route is included even if the endpoint no longer feeds it */
+    /** @param route is included while it is configured, even if the endpoint no longer feeds it */
     public static SelectingRoutes of(GatewayConfig config, String endpoint, String route) {
         Optional<EndpointConfig> found = config.endpoints().stream()
                 .filter(candidate -> candidate.name().equals(endpoint))
                 .findFirst();
         String main = found.map(EndpointConfig::route).orElse(route);
         Map<String, Selector> byRoute = new LinkedHashMap<>();
-        Set<String> fed = new LinkedHashSet<>(List.of(main, route));
+        Set<String> fed = new LinkedHashSet<>(List.of(main, config.routes().containsKey(route) ? route : main));
         found.ifPresent(known -> fed.addAll(known.additionalRoutes()));
         fed.stream()
                 .flatMap(name -> Stream.ofNullable(config.routes().get(name)))

@@ -18,9 +18,11 @@ public interface SelectionStore {
      * Replaces the decisions under the payment's lock. A route that becomes selected gets the tasks that it had
      * ignored.
      *
+     * @param presentName of the route that a task names
      * @return the decisions from before the change
      */
-    Map<String, Decision> change(List<TaskId> payment, UnaryOperator<Map<String, Decision>> change);
+    Map<String, Decision> change(
+            List<TaskId> payment, UnaryOperator<String> presentName, UnaryOperator<Map<String, Decision>> change);
 
     /**
      * Ends a leased task as ignored.

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DisputeRoundsTest {
-    /** T takes and R returns, in the order of time. Lower case was stored by 0.12.0, and a star marks a voided event. */
+    /** T takes and R returns, in the order of time. Lower case was stored by 0.12.0, a star marks a voided event, and a hash one that repeats a movement from before the opening. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         T T R R   | 0
@@ -23,6 +23,10 @@ class DisputeRoundsTest {
         t r t R   | 0
         r T       | -100
         t r t T R | 0
+        T R T#    | -100
+        T R T# R  | 0
+        T# R T#   | 0
+        T# T#     | 0
         """)
     void onlyAnAdmittedEventOfThisVersionStartsARound(String history, long net) {
         List<Fact> facts = new ArrayList<>();
@@ -33,6 +37,9 @@ class DisputeRoundsTest {
             fact.id("e" + facts.size()).at(facts.size());
             if (Character.isUpperCase(step.charAt(0))) {
                 fact.basis(Report.Basis.LATEST_STATE);
+            }
+            if (step.endsWith("#")) {
+                fact.source(Fact.Source.OPENING);
             }
             facts.add(step.endsWith("*") ? fact.build().with(Fact.Admission.MOVEMENT_VOIDED) : fact.build());
         }

@@ -1,5 +1,6 @@
 package tallygate.gateway.alert;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -29,7 +30,7 @@ public record AlertMessage(UUID id, List<Incident> incidents, List<Ending> endin
     /** Has an incident for each alert. */
     public static AlertMessage of(List<Alert> raised, List<Alert> resolved, int omitted, Instant now) {
         return new AlertMessage(
-                UUID.randomUUID(),
+                UUID.nameUUIDFromBytes((now + " " + raised + resolved).getBytes(StandardCharsets.UTF_8)),
                 raised.stream()
                         .map(alert -> Incident.of(alert, alert.since(now)))
                         .toList(),

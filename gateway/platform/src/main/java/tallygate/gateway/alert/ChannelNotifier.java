@@ -42,7 +42,7 @@ final class ChannelNotifier {
     private final Counter failed;
     private final Deque<Long> sentNanos = new ArrayDeque<>();
     /** Until a message has arrived, the same incidents give the same id. */
-    private UUID messageSeed = UUID.randomUUID();
+    private Instant firstTriedAt = Instant.EPOCH;
 
     private int failures;
     private Sentence lastError = Sentence.EMPTY;
@@ -87,6 +87,7 @@ final class ChannelNotifier {
                 || sentInLastHour(nowNanos) >= intervals.messagesPerHour()) {
             return false;
         }
+        firstTriedAt = failures == 0 ? now : firstTriedAt;
         int max = intervals.alertsPerMessage();
         List<TrackedIncident> shown = Stream.concat(
                         due.stream().limit(max), ending.keySet().stream().limit(max))
@@ -108,7 +109,6 @@ final class ChannelNotifier {
         hasDelivered = true;
         delivered.increment();
         sentNanos.add(nowNanos);
-        messageSeed = UUID.randomUUID();
         List<Alert> leads = due.stream()
                 .map(incident -> incident.messageFor(channel.name()).lead())
                 .toList();
@@ -137,7 +137,7 @@ final class ChannelNotifier {
                         raised.stream().map(incident -> incident.key() + " " + incident.severity()),
                         endings.stream().map(ended -> ended.worst().key().toString()))
                 .sorted()
-                .collect(Collectors.joining("\n", messageSeed.toString(), ""));
+                .collect(Collectors.joining("\n", firstTriedAt.toString(), ""));
         return new AlertMessage(
                 UUID.nameUUIDFromBytes(subjects.getBytes(StandardCharsets.UTF_8)),
                 raised.subList(0, raisedShown),

@@ -62,8 +62,10 @@ final class Banner {
 
     /** At the first start. Other output than a terminal's ends in a log, and so does all output of a container. */
     void printPassword(String password, boolean isDemo, Path configFile) {
-        Console console = System.console();
-        if (isDemo || (console != null && console.isTerminal() && !Distribution.isImage())) {
+        boolean isTerminal = Optional.ofNullable(System.console())
+                .filter(Console::isTerminal)
+                .isPresent();
+        if (isDemo || (isTerminal && !Distribution.isImage())) {
             out.println(message("serve.password", password));
             out.flush();
             return;

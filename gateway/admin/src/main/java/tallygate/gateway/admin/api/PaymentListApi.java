@@ -42,7 +42,7 @@ public final class PaymentListApi {
     private static final int TEXT_MAX = 300;
     private static final int RELATED_MAX = 50;
 
-    public record Search(String q) {}
+    public record Search(Optional<String> q) {}
 
     public record NetAmount(String currency, long netMinor) {}
 
@@ -146,7 +146,7 @@ public final class PaymentListApi {
                                 "/api/v1/payments/search",
                                 Permission.READ,
                                 "payments.search",
-                                call -> list(call, call.body(Search.class).q()))
+                                call -> list(call, call.body(Search.class).q().orElse("")))
                         .body(Search.class)
                         .query(TEST)
                         .pages(ListedPayment.class, LedgerApi.AFTER),

@@ -1,9 +1,12 @@
 package tallygate.gateway.mysql.task;
 
 import java.sql.SQLException;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.Batches;
@@ -18,10 +21,12 @@ import tallygate.gateway.task.TaskStatus;
 public final class SelectionUpdates {
     private static final Actor GATEWAY = new Actor("select", "gateway");
 
+    /** The attempt does not count, since the receiver was not called. */
     private static final String DECLINE = """
         UPDATE async_task
            SET status = {task.compensated}, payment_flags = payment_flags | {flag.ignored} | {flag.not_selected}, lease_owner = 0,
-               crashes = 0, last_error = NULL, last_error_sentence = NULL, next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
+               attempts = attempts - 1, crashes = 0, last_error = NULL, last_error_sentence = NULL,
+               next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND status = {task.processing} AND lease_epoch = ?
         """;
 
@@ -38,7 +43,7 @@ public final class SelectionUpdates {
         UPDATE async_task
            SET status = {task.pending}, payment_flags = payment_flags & ~({flag.ignored} | {flag.not_selected}), retry_count = 0,
                payload_key = IF(payload IS NULL, 0, payload_key), payload = COALESCE(payload, '{}'), end_reason = NULL,
-               next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
+               route = ?, lane = ?, next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND %s
         """.formatted(IS_DECLINED);
 
@@ -49,17 +54,21 @@ public final class SelectionUpdates {
         return session.update(DECLINE, lease.id(), lease.epoch()) == 1;
     }
 
-    /** Reopens those of the tasks that were declined, and whose route selects their payment now. */
-    public static void select(JdbcSession session, List<TaskId> tasks, Predicate<String> isSelectedBy)
+    /**
+     * Reopens those of the tasks that were declined, and whose route selects their payment now.
+     *
+     * @param selecting gives for a task's route its present name and lane, if it selects the payment
+     */
+    public static void select(
+            JdbcSession session, List<TaskId> tasks, Function<String, Optional<LaneIds.Lane>> selecting)
             throws SQLException {
-        List<TaskId> declined = new ArrayList<>();
-        Batches.forEach(session, DECLINED, tasks, row -> {
-            if (isSelectedBy.test(row.getString("route"))) {
-                declined.add(new TaskId(row.getLong("id")));
-            }
-        });
-        for (TaskId task : declined) {
-            if (session.update(SELECT, task) == 1) {
+        Map<TaskId, String> declined = new LinkedHashMap<>();
+        Batches.forEach(
+                session, DECLINED, tasks, row -> declined.put(new TaskId(row.getLong("id")), row.getString("route")));
+        for (TaskId task : declined.keySet()) {
+            LaneIds.Lane lane =
+                    selecting.apply(Objects.requireNonNull(declined.get(task))).orElse(null);
+            if (lane != null && session.update(SELECT, lane.route(), lane.number(), task) == 1) {
                 var entry = new AuditSql.Entry(
                         "task-reopen",
                         "task",

@@ -210,7 +210,7 @@ class TaskEventTest {
             case DECLINE -> () -> run(session -> SelectionUpdates.decline(session, LEASE));
             case SELECT ->
                 () -> run(session -> {
-                    SelectionUpdates.select(session, List.of(ID), _ -> true);
+                    SelectionUpdates.select(session, List.of(ID), route -> Optional.of(new LaneIds.Lane(1, route)));
                     return true;
                 });
             case LATE_SUCCESS -> () -> reportLate(new Outcome.Done("done"), TaskTransition.Done::new);

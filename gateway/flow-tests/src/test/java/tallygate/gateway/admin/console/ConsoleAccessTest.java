@@ -255,8 +255,8 @@ class ConsoleAccessTest {
             assertThat(location(lin.get("/tasks?q=" + id))).as(id).isEqualTo("/tasks/" + task);
         }
         assertThat(body(lin.get("/payments?q=nobody%40example.org")))
-                .contains("No payment matches", "still has its payload", "/tasks?q=nobody%40example.org")
-                .doesNotContain("version 0.4.0");
+                .contains("No payment matches", "still has its payload")
+                .doesNotContain("version 0.4.0", "nobody%40example.org");
         assertThat(body(lin.get("/tasks?q=order-evt")))
                 .contains("name=\"orderPrefix\" value=\"order-evt\"", "/tasks/" + task);
     }

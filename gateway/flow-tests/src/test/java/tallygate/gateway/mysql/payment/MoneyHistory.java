@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.gateway.mysql.payment.SimulatedRoutes.Kind;
+import tallygate.gateway.mysql.payment.SimulatedRoutes.Select;
 
 /** One run of the money simulation. Any selection of its steps is a valid run too, which is how a failure is shortened. */
 record MoneyHistory(SimulatedPayment payment, SimulatedRoutes routes, List<Step> steps) {
@@ -64,7 +65,13 @@ record MoneyHistory(SimulatedPayment payment, SimulatedRoutes routes, List<Step>
         /** The webhooks of an adjusted movement get lost. */
         LOSE(0),
         /** An operator corrects the plugin's shop as the open discrepancies say, and resolves them. */
-        FOLLOW_ADVICE(0);
+        FOLLOW_ADVICE(0),
+        /** A webhook arrives at the second account. */
+        SEND_ELSEWHERE(0),
+        /** One request brings two or three new events. */
+        SEND_BATCH(0),
+        /** An operator mistypes a route's {@code select}, or corrects it. */
+        CHANGE_SELECT(0);
 
         private final int weight;
 
@@ -87,9 +94,9 @@ record MoneyHistory(SimulatedPayment payment, SimulatedRoutes routes, List<Step>
                 .toList();
         Kind kind =
                 List.of(Kind.HTTP, Kind.HTTP, Kind.HTTP, Kind.NARROW, Kind.SAGA).get(random.nextInt(5));
-        SimulatedPayment[] payments = SimulatedPayment.values();
+        List<SimulatedPayment> payments = SimulatedPayment.ONE_OFF;
         return new MoneyHistory(
-                payments[random.nextInt(payments.length + 2) % payments.length],
+                payments.get(random.nextInt(payments.size() + 2) % payments.size()),
                 new SimulatedRoutes(kind, kind != Kind.SAGA && random.nextInt(3) == 0, false, random.nextInt(3) == 0),
                 Stream.generate(() -> new Step(acts.get(random.nextInt(acts.size())), random.nextInt(1 << 20)))
                         .limit(STEPS)
@@ -145,11 +152,51 @@ record MoneyHistory(SimulatedPayment payment, SimulatedRoutes routes, List<Step>
                         .toList());
     }
 
+    /**
+     * Adds a second account, {@code select}, batches, a subscription, or hand bookings beside a plugin. Odd seeds have a
+     * plugin.
+     */
+    static MoneyHistory widened(long seed) {
+        var random = new SplittableRandom(seed * 31);
+        MoneyHistory plain = seed % 2 == 0 ? of(seed) : withPlugin(seed);
+        SimulatedRoutes routes = plain.routes;
+        if (routes.hasPlugin() && random.nextInt(5) == 0) {
+            return new MoneyHistory(plain.payment, routes, withHandBookings(seed).steps);
+        }
+        boolean isSubscription = random.nextInt(5) == 0;
+        // A renewal at another account than its subscription's start has no order until the provider is asked.
+        boolean hasSecondAccount = !isSubscription && random.nextInt(3) == 0;
+        boolean hasBatches = random.nextInt(3) == 0;
+        Select select = isSubscription || random.nextBoolean() ? Select.NONE : Select.values()[1 + random.nextInt(4)];
+        List<Step> steps = new ArrayList<>();
+        for (Step step : plain.steps) {
+            boolean sends = step.act() == Act.SEND || step.act() == Act.SEND_UNBOOKED;
+            Act act = step.act();
+            if (act == Act.ROLL_BACK) {
+                act = Act.CHANGE_SELECT;
+            } else if (sends && hasSecondAccount && random.nextInt(3) == 0) {
+                act = Act.SEND_ELSEWHERE;
+            } else if (sends && hasBatches && random.nextInt(3) == 0) {
+                act = Act.SEND_BATCH;
+            }
+            steps.add(new Step(act, step.choice()));
+        }
+        return new MoneyHistory(
+                isSubscription ? SimulatedPayment.SUBSCRIPTION : plain.payment,
+                routes.with(hasSecondAccount, select),
+                steps);
+    }
+
+    MoneyHistory with(Select select) {
+        return new MoneyHistory(payment, routes.with(routes.hasSecondAccount(), select), steps);
+    }
+
     /** @param steps as {@link #stepsText} prints them */
     static MoneyHistory of(SimulatedPayment payment, Kind kind, boolean hasAdditional, String steps) {
         return new MoneyHistory(
                 payment,
-                new SimulatedRoutes(kind, false, false, hasAdditional || kind == Kind.BESIDE_PLUGIN),
+                new SimulatedRoutes(kind, false, false, hasAdditional || kind == Kind.BESIDE_PLUGIN)
+                        .with(steps.contains(Act.SEND_ELSEWHERE.name()), Select.NONE),
                 Stream.of(steps.split(", "))
                         .map(step -> new Step(
                                 Act.valueOf(step.replaceFirst(" .*", "")),

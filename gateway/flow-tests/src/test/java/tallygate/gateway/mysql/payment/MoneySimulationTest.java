@@ -79,6 +79,11 @@ class MoneySimulationTest {
     }
 
     @Test
+    void soDoTheyWithTwoAccountsSelectBatchesAndSubscriptions() throws SQLException {
+        playSeeds(FIRST_SEED, SEEDS, MoneyHistory::widened);
+    }
+
+    @Test
     @Tag("slow")
     void aBalanceProbeReportsEveryOrderThatACarelessShopHasWrongAndNoOther() throws SQLException {
         playSeeds(FIRST_SEED, SEEDS, seed -> {
@@ -136,7 +141,7 @@ class MoneySimulationTest {
     @Tag("slow")
     @EnumSource
     void aRebuildFindsRowsOnOrdersThatAnOlderRecordLacks(SimulatedRoutes.Kind route) throws SQLException {
-        for (SimulatedPayment payment : SimulatedPayment.values()) {
+        for (SimulatedPayment payment : SimulatedPayment.ONE_OFF) {
             for (String moves : new String[] {"ASSIGN 1", "ASSIGN 1, DELIVER_ALL, ASSIGN 2"}) {
                 String steps = "SEND 1, DELIVER_ALL, DUMP, " + moves + ", REBUILD 1";
                 soDoTheseHistories(payment + ": " + steps, payment, route, false, steps);
@@ -190,7 +195,7 @@ class MoneySimulationTest {
                 "SEND_HELD %d, RELEASE 4, DELIVER_ALL, EXPIRE, VOID"
             })
     void aVoidIsReportedIfOnlyAPluginHasTheEvent(String steps) throws SQLException {
-        for (SimulatedPayment payment : SimulatedPayment.values()) {
+        for (SimulatedPayment payment : SimulatedPayment.ONE_OFF) {
             for (int event = 0; event < payment.events().size(); event++) {
                 String history = steps.formatted(5 * event + 1);
                 soDoTheseHistories(
@@ -215,15 +220,39 @@ class MoneySimulationTest {
     @EnumSource
     void aQueuedEventThatAnotherNodeHasBookedIsStillDelivered(SimulatedRoutes.Kind route) throws SQLException {
         String steps = "SEND_UNBOOKED 1, BOOK_DUE, REVOKE_KEY, RELEASE, BOOK_QUEUE 1";
-        for (SimulatedPayment payment : SimulatedPayment.values()) {
+        for (SimulatedPayment payment : SimulatedPayment.ONE_OFF) {
             soDoTheseHistories(payment.name(), payment, route, false, steps);
         }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @Tag("slow")
+    @CsvSource(delimiter = '|', textBlock = """
+        a declined correction is not left to an operator | RUNNING_TOTALS | NARROW | MAIN | SEND_BATCH 122146, BOOK_DUE, VOID 86572, BOOK_DUE, CLAIM 556997, ASSIGN 27522
+        nor is one for a route that was removed since | RUNNING_TOTALS | SAGA | ADDITIONAL_MISTYPED | SEND 105491, DELIVER_ALL, SEND 994373, TOGGLE_ADDITIONAL_ROUTE, ASSIGN 434630
+        a renamed route selects what it had declined | RUNNING_TOTALS | PLUGIN | MAIN_MISTYPED | SEND_BATCH 53175, RENAME_ROUTE
+        a declined webhook outlasts the provider's correction | CHECKOUT | PLUGIN | MAIN_MISTYPED | SEND_BATCH 883543, CLAIM 167196, SEND_BATCH 1016792, CLAIM 237235, SEND 433328
+        a saga's entry of nothing gets its order late | RUNNING_TOTALS | SAGA | MAIN | SEND 127829, SEND_ELSEWHERE 547249, VOID 59120, CLAIM 1030082, EXPIRE, SEND_ELSEWHERE 516498, SEND 299407, REVOKE_KEY, ASSIGN 103821, RELEASE 655665, CLAIM 629056
+        """)
+    void soDoTheseWithSelect(
+            String name,
+            SimulatedPayment payment,
+            SimulatedRoutes.Kind route,
+            SimulatedRoutes.Select select,
+            String steps)
+            throws SQLException {
+        assertPasses(
+                name,
+                MoneyHistory.of(payment, route, select.isOfAdditional(), steps).with(select));
     }
 
     /** Histories that few seeds reach. */
     @ParameterizedTest(name = "{0}")
     @Tag("slow")
     @CsvSource(delimiter = '|', textBlock = """
+        earlier totals are being forwarded when the provider names its order | RUNNING_TOTALS | BESIDE_PLUGIN | true | SEND_UNBOOKED 230798, ASSIGN 433600, BOOK_QUEUE 1, BOOK_DUE, SEND_UNBOOKED 566785, SEND 117678, SEND 1041578, FOLLOW_ADVICE
+        a shop is corrected while a batch with the voided event is on its way | SUBSCRIPTION | PLUGIN | true | SEND_BATCH 129370, VOID 682000, CLAIM 532965, BOOK_DUE, FOLLOW_ADVICE
+        a lost record of two accounts is rebuilt as one | TWO_STAGES | PLUGIN | false | SEND 830986, SEND_ELSEWHERE 896485, SEND_UNBOOKED 559304, SEND 764489, REBUILD 203337
         a reversal that is sent again without its effect | FAILED_CAPTURE | SAGA | false | SEND 1, SEND 11, CLAIM 3, SEND 7, RESPOND 13, RESPOND, CLAIM 3, RESPOND 14
         a reversal whose task expires before its target comes | CHECKOUT | HTTP | false | SEND 11, SEND 26, DELIVER_ALL, EXPIRE
         an assignment while the event is still queued | CHECKOUT | HTTP | false | SEND_UNBOOKED 11, ASSIGN
@@ -334,11 +363,13 @@ class MoneySimulationTest {
     void soDoTheseHistories(
             String name, SimulatedPayment payment, SimulatedRoutes.Kind route, boolean hasAdditional, String steps)
             throws SQLException {
+        assertPasses(name, MoneyHistory.of(payment, route, hasAdditional, steps));
+    }
+
+    private void assertPasses(String name, MoneyHistory history) throws SQLException {
         try (Connection connection = rig.database().connect();
                 Statement sql = connection.createStatement()) {
-            assertThat(failure(sql, MoneyHistory.of(payment, route, hasAdditional, steps)))
-                    .as(name)
-                    .isEmpty();
+            assertThat(failure(sql, history)).as(name).isEmpty();
             assertThat(refusedRebuilds).as("refused rebuilds").isZero();
         }
     }

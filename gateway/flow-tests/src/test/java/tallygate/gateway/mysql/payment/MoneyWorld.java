@@ -3,6 +3,7 @@ package tallygate.gateway.mysql.payment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static tallygate.gateway.mysql.payment.SimulatedRoutes.ACCOUNT;
 import static tallygate.gateway.mysql.payment.SimulatedRoutes.ADDITIONAL;
+import static tallygate.gateway.mysql.payment.SimulatedRoutes.SECOND_ACCOUNT;
 
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
@@ -11,6 +12,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -18,20 +20,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tallygate.callback.Delivery;
+import tallygate.callback.Outcome;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.Sentence;
+import tallygate.gateway.alert.LoggedAlerts;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.bootstrap.factory.ConfiguredBookingContext;
+import tallygate.gateway.bootstrap.factory.SelectionFactory;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
@@ -53,6 +61,7 @@ import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentStore;
+import tallygate.gateway.payment.delivery.DeliveryPreparer;
 import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.payment.query.LedgerCheckStore;
 import tallygate.gateway.payment.query.LedgerCheckStore.Difference;
@@ -60,7 +69,10 @@ import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.payment.query.RebuildPreview;
 import tallygate.gateway.runtime.StoreException;
+import tallygate.gateway.selection.PaymentSelection;
+import tallygate.gateway.selection.UnselectedPaymentsJob;
 import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.Suspicion;
 import tallygate.gateway.task.TaskContent;
@@ -77,13 +89,15 @@ import tallygate.signature.RawRequest;
 final class MoneyWorld {
     private static final Actor OPERATOR = new Actor("operator", "simulation");
     private static final String PAYMENT = ACCOUNT + ":pay_1";
+    private static final String RENEWAL = ACCOUNT + ":pay_2";
     /** They only move a delivery along, so the check, which costs most of a run, waits for the next step. */
     private static final Set<Act> CHANGE_NO_MONEY = EnumSet.of(Act.CLAIM, Act.RESPOND, Act.WAIT, Act.CRASH, Act.RETRY);
 
     private static final Set<SimulatedRoutes.Kind> TAKE_CORRECTIONS =
             EnumSet.of(SimulatedRoutes.Kind.HTTP, SimulatedRoutes.Kind.BESIDE_PLUGIN);
 
-    private static final Pattern ENTRY_KEY = Pattern.compile("\\((" + ACCOUNT + ":[^)]+)\\)");
+    private static final Pattern ENTRY_KEY = Pattern.compile("\\((" + ACCOUNT + "2?:[^)]+)\\)");
+    private static final Pattern BATCH_SENDER = Pattern.compile("Once delivery (\\d+) has ended");
     private static final String OLDER_RECORD = "DELETE FROM payment; INSERT INTO payment SELECT * FROM dumped_payment";
     private static final String OLDER_ROWS =
             "DELETE FROM ledger_entry; INSERT INTO ledger_entry SELECT * FROM dumped_ledger_entry";
@@ -110,12 +124,19 @@ final class MoneyWorld {
     private final Optional<SimulatedBalanceProbes> probes;
     private final List<String> log = new ArrayList<>();
 
+    private final PaymentSelection selection;
+    private final DeliveryPreparer preparer;
+
     private final Set<String> sent = new HashSet<>();
+    /** A renewal takes over one of these, unless it is assigned itself. */
+    private final Set<String> renewalOrders = new HashSet<>(Set.of(SimulatedPayment.ORDER));
+
     private final Set<TaskId> repetitions = new HashSet<>();
     private final Set<TaskId> resolved = new HashSet<>();
     private final Set<String> voided = new HashSet<>();
     private SimulatedRoutes routes;
     private String order = SimulatedPayment.ORDER;
+    private boolean isRenewalAssigned;
     private boolean isCorrected;
     private boolean wasSuspectRejected;
     private boolean hasExpired;
@@ -153,6 +174,14 @@ final class MoneyWorld {
                 .findFirst();
         this.node = new SimulatedNode(
                 rig, payments, route -> probes.isPresent() ? probes.get().shop(route) : receiver(route));
+        this.selection = SelectionFactory.selection(() -> routes.config(), rig.stores());
+        this.preparer =
+                new DeliveryPreparer(payments, rig.admin(), null, rig.stores().discrepancies(), new LoggedAlerts());
+        node.aroundCalls(this::screen, task -> {
+            if (receiver(task.route()) instanceof SimulatedPlugin) {
+                preparer.reportEndsOfBatch(task);
+            }
+        });
         probes.ifPresent(_ -> node.probeBalances(SimulatedBalanceProbes.AFTER));
         this.bookkeeper = new SimulatedBookkeeper(
                 rig, approvals, payment, routes.hasAdditional() ? List.of(main, additional) : List.of(main));
@@ -164,6 +193,8 @@ final class MoneyWorld {
                 "discrepancy",
                 "key_revocation",
                 "node",
+                "payment_selection",
+                "batch_delivery",
                 "hand_booking",
                 "hand_question")) {
             execute("DELETE FROM " + table);
@@ -186,6 +217,31 @@ final class MoneyWorld {
 
     private SimulatedReceiver receiver(String route) {
         return route.equals(ADDITIONAL) ? additional : main;
+    }
+
+    /** What a route's handler does before it calls the receiver. */
+    private Optional<Outcome> screen(LeasedTask task) {
+        Optional<Outcome> declined = hasSelect(receiver(task.route())) ? selection.screen(task) : Optional.empty();
+        try {
+            return declined.isEmpty()
+                            && receiver(task.route()) instanceof SimulatedPlugin
+                            && preparer.prepare(task, true) instanceof DeliveryPreparer.Prepared.Skip(Outcome outcome)
+                    ? Optional.of(outcome)
+                    : declined;
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private boolean hasSelect(SimulatedReceiver receiver) {
+        return receiver == main ? routes.select().isOfMain() : routes.select().isOfAdditional();
+    }
+
+    /** False while the route's {@code select} has not matched the payment. */
+    private boolean hasPayment(SimulatedReceiver receiver) {
+        String route = receiver == main ? "orders(-v2)?" : ADDITIONAL;
+        return !hasSelect(receiver)
+                || number("SELECT COUNT(*) FROM payment_selection WHERE decisions REGEXP '" + route + "=SELECTED'") > 0;
     }
 
     void play(List<Step> steps) {
@@ -231,7 +287,11 @@ final class MoneyWorld {
             case WAIT -> done(this::makeRetriesDue);
             case DELIVER_ALL -> done(this::deliverAll);
             case CRASH -> done(() -> crash(choice % 2 == 0));
-            case RESOLVE -> onTask(choice, task -> isOpen(task) && !isHeld(task), this::resolve);
+            case RESOLVE ->
+                onTask(
+                        choice,
+                        task -> isOpen(task) && !isHeld(task) && hasPayment(receiver(task.route())),
+                        this::resolve);
             case RETRY -> onTask(choice, task -> task.status() == TaskStatus.FAILED, this::retry);
             case REVOKE_KEY -> done(this::revokeKey);
             case RELEASE -> onTask(choice, MoneyWorld::isHeld, task -> decideHeld(task, choice % 2 == 0));
@@ -255,6 +315,10 @@ final class MoneyWorld {
             case LOSE -> bookkeeper.loseWebhooks(choice, sent);
             case ANSWER -> answer(choice);
             case FOLLOW_ADVICE -> correctPlugin();
+            case SEND_ELSEWHERE ->
+                send(SECOND_ACCOUNT, List.of(pickEvent(choice)), false) + done(() -> bookQueueSometimes(choice));
+            case SEND_BATCH -> sendBatch(choice) + done(() -> bookQueueSometimes(choice));
+            case CHANGE_SELECT -> changeSelect();
         };
     }
 
@@ -274,28 +338,56 @@ final class MoneyWorld {
         return events.get(choice / 5 % events.size());
     }
 
-    /** An event that comes again after its task has expired is too old, and is held. */
+    private void bookQueueSometimes(int choice) {
+        if (choice / 64 % 4 > 0) {
+            node.bookQueue(choice % 3 == 0);
+        }
+    }
+
+    private String sendBatch(int choice) {
+        List<PaymentEvent> unsent = new ArrayList<>(payment.events());
+        unsent.removeIf(event -> sent.contains(event.eventId()));
+        Collections.shuffle(unsent, new Random(choice));
+        return unsent.isEmpty() ? "" : send(ACCOUNT, unsent.subList(0, Math.min(unsent.size(), 2 + choice % 2)), false);
+    }
+
     private String send(PaymentEvent event, boolean isHeld) {
-        if (bookkeeper.isLost(event.eventId())) {
+        return send(ACCOUNT, List.of(event), isHeld);
+    }
+
+    /** An event that comes again after its task has expired is too old, and is held. */
+    private String send(String account, List<PaymentEvent> events, boolean isHeld) {
+        PaymentEvent first = events.getFirst();
+        boolean isRepeated = sent.contains(first.eventId());
+        if (bookkeeper.isLost(first.eventId()) || (isRepeated && first.equals(SimulatedPayment.FORGED))) {
             return "";
         }
-        boolean isRepeated = !sent.add(event.eventId());
-        if (isRepeated && event.equals(SimulatedPayment.FORGED)) {
-            return "";
-        }
+        events.forEach(event -> sent.add(event.eventId()));
         // Intake drops a held event that moves no money and that the main route ignores.
         boolean canBeHeld =
-                routes.main() != SimulatedRoutes.Kind.NARROW || !event.eventId().equals("authorised");
+                routes.main() != SimulatedRoutes.Kind.NARROW || !first.eventId().equals("authorised");
         for (NewTask task :
-                node.receive(event, routes.routing(), (isHeld && canBeHeld) || (isRepeated && hasExpired))) {
+                node.receive(account, events, routes.routing(), (isHeld && canBeHeld) || (isRepeated && hasExpired))) {
             if (!task.payment().route().isIgnored()) {
-                receiver(task.route()).select(event);
+                receiver(task.route()).select(task.event());
             }
             if (isRepeated && !task.payment().route().isOnAdditionalRoute()) {
                 repetitions.add(task.id());
             }
         }
-        return event.eventId();
+        return events.stream().map(PaymentEvent::eventId).collect(Collectors.joining(" "));
+    }
+
+    private String changeSelect() {
+        routes = routes.with(routes.hasSecondAccount(), routes.select().changed());
+        reconsiderSelection();
+        return routes.select().name();
+    }
+
+    private void reconsiderSelection() {
+        if (routes.select().isOfMain()) {
+            new UnselectedPaymentsJob(selection, rig.stores().discrepancies()).run();
+        }
     }
 
     private List<TaskId> due() {
@@ -355,6 +447,11 @@ final class MoneyWorld {
         enterHistory();
         bookDue();
         bookResolved();
+        reconsiderSelection();
+        // A payment that is selected only after its tasks have expired is owed none of them.
+        if (!hasPayment(main) || !hasPayment(additional)) {
+            return;
+        }
         String ended = " WHERE status IN (2, 4) AND event_id <> 'forged' AND (biz_id <> '' OR effect_key IS NULL)";
         execute("DELETE FROM task_attempt WHERE task_id IN (SELECT id FROM async_task" + ended + ")");
         execute(LedgerDifferences.ALLOW_EXPIRY);
@@ -364,7 +461,18 @@ final class MoneyWorld {
 
     private String reload(boolean isRenamed, boolean hasAdditional) {
         wasAdditionalRemoved |= routes.hasAdditional() && !hasAdditional;
-        routes = new SimulatedRoutes(routes.main(), routes.everyEvent(), isRenamed, hasAdditional);
+        routes = new SimulatedRoutes(
+                routes.main(),
+                routes.everyEvent(),
+                isRenamed,
+                hasAdditional,
+                routes.hasSecondAccount(),
+                routes.select());
+        if (routes.select().isOfMain()) {
+            // This node also claims under the former name, where the route's condition would not apply.
+            execute("UPDATE async_task SET route = '%s' WHERE route <> '%s' AND status IN (0, 1, 3)"
+                    .formatted(routes.mainName(), ADDITIONAL));
+        }
         return routes.toString();
     }
 
@@ -469,6 +577,10 @@ final class MoneyWorld {
                 && !payments.contains(PAYMENT)
                 && check.check(PAYMENT, order).isPresent()) {
             approvals.request(new OperatorAction.RebuildPayment(PAYMENT, order), OPERATOR, "still differs");
+        }
+        // No index leads from a subscription to a renewal without an order, so the check names that itself.
+        if (payment == SimulatedPayment.SUBSCRIPTION && check.check(RENEWAL, "").isPresent()) {
+            approvals.request(new OperatorAction.RebuildPayment(RENEWAL, ""), OPERATOR, "still differs");
         }
         bookDue();
         assertThat(orders(ledger(), _ -> true))
@@ -640,7 +752,16 @@ final class MoneyWorld {
     private void assign(TaskRow task, String wanted) {
         approvals.request(new OperatorAction.AssignOrder(task.id(), wanted), OPERATOR, "simulated");
         execute("DO SLEEP(0.001)");
-        order = wanted;
+        if (task.payment().ids().contains("pay_2")) {
+            renewalOrders.clear();
+            renewalOrders.add(wanted);
+            isRenewalAssigned = true;
+        } else {
+            order = wanted;
+            if (!isRenewalAssigned) {
+                renewalOrders.add(wanted);
+            }
+        }
         isCorrected = true;
     }
 
@@ -655,11 +776,17 @@ final class MoneyWorld {
             log.add(question);
             assertThat(log).hasSizeLessThan(100);
         }
-        for (int round = 0; round < 3; round++) {
+        if (routes.select() == SimulatedRoutes.Select.MAIN_MISTYPED) {
+            changeSelect();
+        }
+        for (int round = 0; round < 3 || (round < 8 && hasOpenBatch()); round++) {
             deliverAll();
+            reconsiderSelection();
             for (TaskRow task : tasks(task -> isHeld(task) || task.status() == TaskStatus.FAILED)) {
                 if (isHeld(task)) {
                     decideHeld(task, true);
+                } else if (task.lastError().key().equals("outcome.sender-ended")) {
+                    resolve(task);
                 } else {
                     retry(task);
                 }
@@ -675,6 +802,11 @@ final class MoneyWorld {
         bookkeeper.compareReceivers(ledger());
         log.add(correctPlugin());
         bookWhatDiscrepanciesName();
+    }
+
+    private boolean hasOpenBatch() {
+        return !tasks(task -> isOpen(task) && !task.payment().batchId().isEmpty())
+                .isEmpty();
     }
 
     /** An answer can wait for an attempt to end, and the next question for that answer. */
@@ -725,7 +857,18 @@ final class MoneyWorld {
             if (finding.kind().equals(LedgerFindings.UNDELIVERED)
                     && receiver(LedgerFindings.undeliveredRoute(finding.reference()))
                             instanceof SimulatedPlugin plugin) {
-                assertThat(isCorrected || sent.contains(SimulatedPayment.FORGED.eventId()))
+                Matcher sender = BATCH_SENDER.matcher(finding.detail());
+                boolean isOfBatch = sender.find();
+                if (isOfBatch
+                        && number("SELECT COUNT(*) FROM async_task WHERE status IN (0, 1, 3) AND id = "
+                                        + sender.group(1))
+                                > 0) {
+                    continue;
+                }
+                assertThat(isOfBatch
+                                || isCorrected
+                                || bookkeeper.hasBooked()
+                                || sent.contains(SimulatedPayment.FORGED.eventId()))
                         .as("no operator has corrected anything: %s", finding.detail())
                         .isTrue();
                 follow(finding, plugin);
@@ -741,10 +884,29 @@ final class MoneyWorld {
     /** Touches only the movements that the discrepancy names, and other orders only if it says so. */
     private void follow(DiscrepancyFinding advice, SimulatedPlugin plugin) {
         List<LedgerRow> ledger = ledger();
+        if (BATCH_SENDER.matcher(advice.detail()).find()) {
+            payment.events().stream()
+                    .filter(event -> advice.detail().startsWith("Event " + event.eventId() + " "))
+                    .map(event -> plugin.movement(
+                            EffectKey.parse(event.effect().orElseThrow().key())))
+                    .forEach(movement -> plugin.setEverywhere(
+                            movement,
+                            pluginOrders(
+                                    ledger, effect -> plugin.movement(effect).equals(movement))));
+            return;
+        }
+        // What was typed by hand has no id that the shop knows, so the operator compares that kind of movement.
+        if (bookkeeper.hasBooked()) {
+            ENTRY_KEY
+                    .matcher(advice.detail())
+                    .results()
+                    .forEach(key -> plugin.copyFamily(EffectKey.parse(EffectKeys.effect(key.group(1))), ledger));
+            return;
+        }
         for (LedgerRow named : namedEntries(advice, ledger).toList()) {
             if (advice.detail().contains("agree with")) {
                 String movement = plugin.movement(key(named));
-                String shopOrder = SimulatedPlugin.shopOrder(named.order());
+                String shopOrder = SimulatedPlugin.shopOrder(key(named), named.order());
                 Predicate<EffectKey> isOfMovement =
                         effect -> plugin.movement(effect).equals(movement);
                 Map<String, Long> page = pluginOrders(ledger, isOfMovement);
@@ -763,6 +925,9 @@ final class MoneyWorld {
         List<LedgerRow> ledger = ledger();
         for (DiscrepancyRow row : openDiscrepancies()) {
             DiscrepancyFinding finding = row.finding();
+            if (finding.kind().equals(DiscrepancyKind.NOT_SELECTED.code()) && !hasPayment(main)) {
+                continue;
+            }
             assertThat(finding.kind()).as(finding.detail()).isIn(LedgerFindings.UNDELIVERED, LedgerFindings.UNBOOKED);
             if (finding.kind().equals(LedgerFindings.UNDELIVERED)) {
                 boolean isAdditional = finding.reference().startsWith(ADDITIONAL);
@@ -784,10 +949,17 @@ final class MoneyWorld {
 
     private void checkStep() {
         // A rebuilt record may not know that a plugin's correction is reported, so the check names that discrepancy
-        // again.
-        assertThat(check.check(PAYMENT, order).stream()
+        // again. It also names an adjustment's while that is open, but must not be the one to open it.
+        long reported = bookkeeper.hasBooked() ? number("SELECT COUNT(*) FROM discrepancy") : -1;
+        assertThat(Stream.of(PAYMENT, SECOND_ACCOUNT + ":pay_1", RENEWAL)
+                        .filter(key -> key.equals(PAYMENT)
+                                || (key.equals(RENEWAL)
+                                        ? payment == SimulatedPayment.SUBSCRIPTION
+                                        : routes.hasSecondAccount()))
+                        .flatMap(key -> check.check(key, order).stream())
                         .flatMap(difference -> difference.details().stream())
-                        .filter(detail -> !(wasRebuilt && detail.key().equals(Difference.SHOP_DIFFERS)))
+                        .filter(detail -> !(detail.key().equals(Difference.SHOP_DIFFERS)
+                                && (wasRebuilt || reported == number("SELECT COUNT(*) FROM discrepancy"))))
                         .map(Sentence::english))
                 .isEmpty();
         String fed = "'" + routes.mainName() + "', '" + (routes.hasAdditional() ? ADDITIONAL : "") + "'";
@@ -808,7 +980,9 @@ final class MoneyWorld {
         assertThat(ledger.stream().mapToLong(row -> row.amount().minor()).sum())
                 .as("the ledger's net")
                 .isEqualTo(net);
-        if (!voided.contains("payment")) {
+        if (payment == SimulatedPayment.SUBSCRIPTION) {
+            judgePeriods(ledger);
+        } else if (!voided.contains("payment")) {
             assertThat(orders(ledger, _ -> true))
                     .as("the ledger's orders")
                     .isEqualTo(net == 0 ? Map.of() : Map.of(order, net));
@@ -819,8 +993,29 @@ final class MoneyWorld {
                 .mapToLong(sum -> sum.amount().minor())
                 .sum();
         assertThat(byDay).as("the daily totals").isEqualTo(net);
+        if (!hasPayment(main) && !hasPayment(additional) || !hasPayment(main) && !routes.hasAdditional()) {
+            assertThat(orders(ledger, main::selects).isEmpty()
+                            || openDiscrepancies().stream()
+                                    .anyMatch(row -> row.finding().kind().equals(DiscrepancyKind.NOT_SELECTED.code())))
+                    .as("money that no route has is reported")
+                    .isTrue();
+        }
         assertThat(main.orders()).as("the main receiver").isEqualTo(expected(ledger, main));
         assertThat(additional.orders()).as("the additional receiver").isEqualTo(expected(ledger, additional));
+    }
+
+    private void judgePeriods(List<LedgerRow> ledger) {
+        if (!voided.contains("payment")) {
+            assertThat(orders(ledger, effect -> !SimulatedPayment.isOfRenewal(effect)))
+                    .as("the first period's orders")
+                    .isEqualTo(Map.of(order, 2000L));
+        }
+        if (!voided.contains("payment") && !voided.contains("renewal")) {
+            assertThat(orders(ledger, SimulatedPayment::isOfRenewal).keySet())
+                    .as("the renewal's orders")
+                    .hasSize(1)
+                    .isSubsetOf(renewalOrders);
+        }
     }
 
     /** The operators have done what the other discrepancies say. */
@@ -837,7 +1032,11 @@ final class MoneyWorld {
             """));
     }
 
-    private static Map<String, Long> expected(List<LedgerRow> ledger, SimulatedReceiver receiver) {
+    private Map<String, Long> expected(List<LedgerRow> ledger, SimulatedReceiver receiver) {
+        if (!hasPayment(receiver)) {
+            // A move before the route's decision has an operator correct the shop, which must then stay right.
+            return receiver instanceof SimulatedPlugin plugin ? pluginOrders(ledger, plugin::knows) : Map.of();
+        }
         return receiver instanceof SimulatedPlugin
                 ? pluginOrders(ledger, _ -> true)
                 : orders(ledger, receiver::selects);
@@ -849,7 +1048,9 @@ final class MoneyWorld {
         ledger.stream()
                 .filter(row -> selects.test(key(row)))
                 .forEach(row -> orders.merge(
-                        SimulatedPlugin.shopOrder(row.order()), row.amount().minor(), Long::sum));
+                        SimulatedPlugin.shopOrder(key(row), row.order()),
+                        row.amount().minor(),
+                        Long::sum));
         orders.values().removeIf(net -> net == 0);
         return orders;
     }

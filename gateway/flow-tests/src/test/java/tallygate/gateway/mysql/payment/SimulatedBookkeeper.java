@@ -77,6 +77,10 @@ final class SimulatedBookkeeper {
 
     private final Set<RealMovement> lost = new HashSet<>();
     private final Set<EffectKey> toCompare = new HashSet<>();
+
+    /** A forwarded running total replaces what was typed into a plugin's shop. */
+    private final Set<EffectKey> toCheckInPlugins = new HashSet<>();
+
     private boolean hasResolvedDelivery;
 
     SimulatedBookkeeper(
@@ -308,6 +312,9 @@ final class SimulatedBookkeeper {
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("nobody has booked this: " + question));
         boolean isSame = payment.covers(EffectKey.parse(named.group(2)), minor(named.group(1)), booked.real());
+        if (isSame && question.contains("make sure that your receivers have the money")) {
+            toCheckInPlugins.add(booked.real().effect());
+        }
         if (question.contains("too late")) {
             if (isSame && booked.adjustment() != null) {
                 voidAdjustment(booked);
@@ -363,7 +370,9 @@ final class SimulatedBookkeeper {
         for (DiscrepancyRow row : open(LedgerFindings.UNDELIVERED)) {
             String advice = row.finding().detail();
             if (advice.contains("cannot know what")) {
-                assertThat(hasResolvedDelivery || all.stream().anyMatch(Booked::isInShop))
+                assertThat(hasResolvedDelivery
+                                || receivers.stream().anyMatch(SimulatedPlugin.class::isInstance)
+                                || all.stream().anyMatch(Booked::isInShop))
                         .as("the gateway has delivered all that the receivers have: %s", advice)
                         .isTrue();
                 Pattern.compile("\\(shop:(.*?)\\)")
@@ -378,6 +387,11 @@ final class SimulatedBookkeeper {
         open("order-conflict").stream()
                 .filter(row -> row.finding().detail().contains(MISTYPED_ORDER))
                 .forEach(row -> resolve(row.id()));
+        if (payment == SimulatedPayment.RUNNING_TOTALS) {
+            receivers.stream()
+                    .filter(SimulatedPlugin.class::isInstance)
+                    .forEach(plugin -> toCheckInPlugins.forEach(effect -> plugin.copyFamily(effect, ledger)));
+        }
         toCompare.forEach(effect -> receivers.forEach(receiver -> receiver.copyFamily(effect, ledger)));
     }
 }

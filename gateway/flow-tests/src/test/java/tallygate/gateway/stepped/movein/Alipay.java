@@ -136,7 +136,7 @@ public final class Alipay extends Provider {
         if (request.target().startsWith("/bill/")) {
             String bill = new String(
                     statement(LocalDate.parse(request.target().substring("/bill/".length()))), Charset.forName("GBK"));
-            return new Reply(200, Map.of(), bill);
+            return Reply.gbk(bill);
         }
         if (method.endsWith("downloadurl.query")) {
             return signed(method, billAddress(form, request.headers().getFirst("Host")));

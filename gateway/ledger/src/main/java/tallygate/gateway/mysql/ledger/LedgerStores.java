@@ -138,7 +138,7 @@ public class LedgerStores extends CoreStores {
     }
 
     public SelectionStore selections() {
-        return new MySqlSelectionStore(pool);
+        return new MySqlSelectionStore(pool, lanes);
     }
 
     public LedgerStore ledger() {

@@ -20,6 +20,7 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.task.TaskStates;
 import tallygate.gateway.payment.Payment;
+import tallygate.gateway.payment.PaymentIds;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.check.PaymentCheck;
 import tallygate.gateway.payment.check.PaymentRebuilder;
@@ -117,13 +118,25 @@ public final class LedgerRebuild {
         return record;
     }
 
-    /** Another account's keys for the payment point to its row. */
+    /** Another account's keys for the payment point to its row, or are lost with it. */
     private boolean hasJoined(PaymentTask task) throws SQLException {
         if (task.accounts().contains(EffectKeys.scope(ledger.key()))) {
             return false;
         }
         records.loadKeysOf(List.of(task));
-        return PaymentRows.keys(task).stream().map(records::root).anyMatch(ledger.key()::equals);
+        List<String> roots = PaymentRows.keys(task).stream().map(records::root).toList();
+        return roots.contains(ledger.key())
+                || (roots.stream().noneMatch(records::exists)
+                        && tasks.values().stream().anyMatch(known -> isSamePayment(known, task)));
+    }
+
+    private static boolean isSamePayment(PaymentTask one, PaymentTask other) {
+        String provider = PaymentIds.family(one.event().provider());
+        return PaymentIds.areUniqueAcrossMerchants(provider)
+                && provider.equals(PaymentIds.family(other.event().provider()))
+                && !one.fact().ids().isEmpty()
+                && one.fact().paymentKey().equals(other.fact().paymentKey())
+                && one.info().event().isTest() == other.info().event().isTest();
     }
 
     /** The correction of a movement that names no payment has no id but its effect key. */

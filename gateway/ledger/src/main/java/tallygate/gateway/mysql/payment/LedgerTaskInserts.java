@@ -48,7 +48,7 @@ public final class LedgerTaskInserts {
     private static InsertRow row(FollowUp followUp, LaneIds lanes) {
         NewTask task = followUp.task();
         int lane = lanes.of(task.route());
-        return followUp.purpose() == FollowUp.Purpose.UNDELIVERED
+        return followUp.purpose() == FollowUp.Purpose.UNDELIVERED || followUp.purpose() == FollowUp.Purpose.DECLINED
                 ? InsertRow.ended(task, lane, TaskStatus.COMPENSATED, Sentence.EMPTY)
                 : InsertRow.of(task, lane, 0, Duration.ZERO);
     }

@@ -3,6 +3,7 @@ package tallygate.gateway.mysql.payment;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -12,6 +13,7 @@ import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.task.SelectionUpdates;
 import tallygate.gateway.selection.Decision;
 import tallygate.gateway.selection.SelectionStore;
@@ -32,8 +34,10 @@ public final class MySqlSelectionStore implements SelectionStore {
     private static final String WRITE = "UPDATE payment_selection SET decisions = ? WHERE task_id = ?";
 
     private final Transactor database;
+    private final LaneIds lanes;
 
-    public MySqlSelectionStore(Transactor database) {
+    public MySqlSelectionStore(Transactor database, LaneIds lanes) {
+        this.lanes = lanes;
         this.database = database;
     }
 
@@ -43,7 +47,8 @@ public final class MySqlSelectionStore implements SelectionStore {
     }
 
     @Override
-    public Map<String, Decision> change(List<TaskId> payment, UnaryOperator<Map<String, Decision>> change) {
+    public Map<String, Decision> change(
+            List<TaskId> payment, UnaryOperator<String> presentName, UnaryOperator<Map<String, Decision>> change) {
         return database.transaction("select routes", session -> {
             Map<String, Decision> before = lock(session, payment);
             Map<String, Decision> after = new TreeMap<>(change.apply(before));
@@ -52,7 +57,12 @@ public final class MySqlSelectionStore implements SelectionStore {
                         WRITE,
                         after.entrySet().stream().map(Object::toString).collect(Collectors.joining(",")),
                         payment.getFirst().value());
-                SelectionUpdates.select(session, payment, route -> isSelected(after, route));
+                SelectionUpdates.select(
+                        session,
+                        payment,
+                        route -> Optional.of(presentName.apply(route))
+                                .filter(name -> isSelected(after, name))
+                                .map(name -> new LaneIds.Lane(lanes.of(name), name)));
             }
             return before;
         });

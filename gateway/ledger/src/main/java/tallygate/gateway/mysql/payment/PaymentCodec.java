@@ -102,8 +102,9 @@ final class PaymentCodec {
         number("time", fact.time().toEpochMilli());
         word("mode", fact.mode(), PaymentFacts.Mode.LIVE);
         // An opening fact is stored as a recovered one with a flag.
-        word("source", fact.isOpening() ? Fact.Source.RECOVERED : fact.source(), Fact.Source.WEBHOOK);
-        flag("opening", fact.isOpening());
+        boolean isOpening = fact.source() == Fact.Source.OPENING;
+        word("source", isOpening ? Fact.Source.RECOVERED : fact.source(), Fact.Source.WEBHOOK);
+        flag("opening", isOpening);
         text(
                 "announces",
                 fact.announcement().equals(Announcement.NOTHING)

@@ -204,10 +204,7 @@ public final class DeliveryPreparer {
         PaymentStore.BatchSender sender = store.claimBatch(
                 task.payment().batchId(), task.route(), task.lease().id());
         if (sender.task().equals(task.lease().id())) {
-            // A signed request cannot lose an event, and holding it back would keep the other events from the shop.
-            store.unreportedEndsOfBatch(task.payment().batchId(), sender.task()).stream()
-                    .flatMap(ended -> tasks.find(ended).stream())
-                    .forEach(ended -> discrepancies.open(LedgerFindings.forwardedWithBatch(ended, task.lease())));
+            reportEndsOfBatch(task);
             return new Prepared.Ready(task);
         }
         Sentence detail = Sentence.of("outcome.note.forwarded-by", sender.task());
@@ -218,6 +215,22 @@ public final class DeliveryPreparer {
                 new Prepared.Skip(new Outcome.Permanent(Sentence.of("outcome.sender-ended", sender.task())));
             case PENDING, PROCESSING, FAILED -> park(detail, Duration.ZERO);
         };
+    }
+
+    /**
+     * A signed request cannot lose an event, and holding it back would keep the other events from the shop. So the events
+     * that an operator has ended are reported. Call this also after the attempt, during which one may have been ended and
+     * the shop corrected.
+     */
+    public void reportEndsOfBatch(LeasedTask sender) {
+        if (!sender.payment().batchId().isEmpty()) {
+            store
+                    .unreportedEndsOfBatch(
+                            sender.payment().batchId(), sender.lease().id())
+                    .stream()
+                    .flatMap(ended -> tasks.find(ended).stream())
+                    .forEach(ended -> discrepancies.open(LedgerFindings.forwardedWithBatch(ended, sender.lease())));
+        }
     }
 
     private Prepared withSharedRequest(LeasedTask task, boolean originalFormat) {

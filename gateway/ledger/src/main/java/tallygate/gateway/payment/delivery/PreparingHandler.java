@@ -1,7 +1,9 @@
 package tallygate.gateway.payment.delivery;
 
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.Handler;
+import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.work.LeasedHandler;
 import tallygate.gateway.worker.dispatch.DeliveryFactory;
@@ -30,8 +32,20 @@ public final class PreparingHandler extends HandlerDecorator implements LeasedHa
     public Outcome handle(LeasedTask task) throws InterruptedException {
         return switch (preparer.prepare(task, originalFormat)) {
             case DeliveryPreparer.Prepared.Skip(Outcome outcome) -> outcome;
-            case DeliveryPreparer.Prepared.Ready(LeasedTask ready) ->
-                delegate instanceof LeasedHandler leased ? leased.handle(ready) : handle(DeliveryFactory.of(ready));
+            case DeliveryPreparer.Prepared.Ready(LeasedTask ready) -> call(ready);
         };
+    }
+
+    private Outcome call(LeasedTask task) throws InterruptedException {
+        Outcome outcome =
+                delegate instanceof LeasedHandler leased ? leased.handle(task) : handle(DeliveryFactory.of(task));
+        try {
+            if (originalFormat) {
+                preparer.reportEndsOfBatch(task);
+            }
+            return outcome;
+        } catch (StoreException e) {
+            return new Outcome.Unknown(Sentence.of("outcome.payment-unread", e));
+        }
     }
 }

@@ -89,7 +89,9 @@ final class CorrectionPlanner {
         if (carrier.filter(task -> task.is(TaskStatus.PROCESSING)).isPresent()) {
             return Remedy.WAIT;
         }
+        // A plugin still needs a declined webhook, once its route selects the payment.
         if (carrier.filter(task -> !task.mayBeApplied() || task.wasSentWithoutEffect())
+                .filter(task -> !(route.isPlugin() && task.info().route().isDeclinedBySelect()))
                 .isPresent()) {
             return Remedy.WITHDRAW;
         }
@@ -227,7 +229,12 @@ final class CorrectionPlanner {
         return own;
     }
 
+    /** Nobody is asked to book an entry in a receiver that does not have its payment. */
     void leaveToOperator(Entry entry) {
+        if (route.hasDeclined() && !route.isPassive && !entry.isReversal()) {
+            payment.deliver(Purpose.DECLINED, entry, route, null);
+            return;
+        }
         route.leaveToOperator(entry.key());
         if (entry.amount().minor() != 0) {
             leftToOperator.add(entry);

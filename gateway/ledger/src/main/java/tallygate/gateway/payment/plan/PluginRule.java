@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tallygate.gateway.ledger.Balance;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
@@ -15,6 +16,7 @@ import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Fact.Admission;
 import tallygate.gateway.ledger.HandBooking;
+import tallygate.gateway.ledger.Report;
 import tallygate.gateway.ledger.Subscriptions;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.Payment.Carrier;
@@ -171,14 +173,32 @@ public final class PluginRule {
                 .isPresent();
     }
 
-    /** A plugin books a payment from any of its stages, such as a capture, whichever of them has the entry. */
+    /**
+     * A plugin books a payment from any of its stages, such as a capture, and its refunds from any running total,
+     * whichever of them has the entry.
+     */
     List<Fact> stagesOf(EffectKey effect) {
         List<Fact> own = facts.stream().filter(fact -> fact.reports(effect)).toList();
         return facts.stream()
                 .filter(fact -> isOfProvider(fact)
                         && (fact.reports(effect)
-                                || own.stream().anyMatch(one -> one.isSameMovement(fact) || fact.isSameMovement(one))))
+                                || own.stream()
+                                        .anyMatch(one -> one.isSameMovement(fact)
+                                                || fact.isSameMovement(one)
+                                                || areOneTotal(one, fact))))
                 .toList();
+    }
+
+    private static boolean areOneTotal(Fact one, Fact other) {
+        return one.paymentKey().equals(other.paymentKey())
+                && Stream.of(one, other)
+                        .allMatch(fact -> fact.report()
+                                .filter(report -> report.basis() == Report.Basis.RUNNING_TOTAL)
+                                .isPresent())
+                && one.report()
+                        .orElseThrow()
+                        .effect()
+                        .isSameKind(other.report().orElseThrow().effect());
     }
 
     private static boolean isWebhook(PaymentTask task) {

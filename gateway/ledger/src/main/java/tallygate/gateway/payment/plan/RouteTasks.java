@@ -66,6 +66,11 @@ final class RouteTasks {
         return isPassive && !scope.equals(Payment.IGNORED);
     }
 
+    /** Whether its {@code select} does not match the payment. */
+    boolean hasDeclined() {
+        return drafts.stream().anyMatch(draft -> draft.task.info().route().isDeclinedBySelect());
+    }
+
     Optional<TaskId> carrierId(EffectKey key) {
         return decision(key).flatMap(Carrier::task);
     }

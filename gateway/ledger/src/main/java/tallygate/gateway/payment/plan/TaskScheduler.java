@@ -3,6 +3,7 @@ package tallygate.gateway.payment.plan;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.OrderReference;
@@ -80,7 +81,9 @@ final class TaskScheduler {
             }
         } else if (hasEndedWithEntry(draft) && !route.isPassive && payment.mayReopen(draft)) {
             if (route.settings.isSaga() && draft.is(TaskStatus.SUCCESS)) {
-                payment.reportLateOrder(draft);
+                if (!draft.task.booking().amountMinor().equals(OptionalLong.of(0))) {
+                    payment.reportLateOrder(draft);
+                }
             } else if (!route.isRemoved) {
                 draft.action = Action.REOPEN;
             }

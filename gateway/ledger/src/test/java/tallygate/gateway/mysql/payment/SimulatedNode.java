@@ -1,17 +1,23 @@
 package tallygate.gateway.mysql.payment;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import tallygate.callback.Cause;
 import tallygate.callback.LedgerEffect;
+import tallygate.callback.Outcome;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.LedgerStoreRig;
@@ -27,6 +33,7 @@ import tallygate.gateway.task.intake.HandOver;
 import tallygate.gateway.task.intake.Insertion;
 import tallygate.gateway.task.intake.IntakeStore;
 import tallygate.gateway.task.routing.EventRouting;
+import tallygate.gateway.task.work.LeasedHandler;
 import tallygate.gateway.task.work.TaskTransition;
 import tallygate.gateway.task.work.WorkStore;
 import tallygate.gateway.worker.Deliveries;
@@ -55,6 +62,9 @@ final class SimulatedNode implements HandOver {
     private final RuntimeContext runtime =
             new RuntimeContext(Clock.systemUTC(), System::nanoTime, new SplittableRandom(0), new SimpleMeterRegistry());
     private final List<LeasedTask> running = new ArrayList<>();
+    private final List<LeasedTask> starting = new ArrayList<>();
+    private Function<LeasedTask, Optional<Outcome>> screen = _ -> Optional.empty();
+    private Consumer<LeasedTask> afterCall = _ -> {};
     private Booker booker;
     private boolean hasCapacity;
     private Duration balanceDelay = Duration.ZERO;
@@ -72,25 +82,44 @@ final class SimulatedNode implements HandOver {
         balanceDelay = after;
     }
 
+    /** @param screen runs when an attempt starts, and gives its outcome if the receiver is not to be called */
+    void aroundCalls(Function<LeasedTask, Optional<Outcome>> screen, Consumer<LeasedTask> afterCall) {
+        this.afterCall = afterCall;
+        this.screen = screen;
+    }
+
     private Booker newBooker() {
         return new Booker(payments, payments, new Booker.Delivery(this, 1, LEASE), runtime);
     }
 
     /** Returns the tasks that are new. */
     List<NewTask> receive(PaymentEvent event, EventRouting routing, boolean isHeld) {
-        var request = new RawRequest("POST", "https", "", "/", List.of(), event.content(), "");
-        List<NewTask> tasks = routing.route(SimulatedRoutes.ACCOUNT, event, EventRouting.Origin.SINGLE).stream()
+        return receive(SimulatedRoutes.ACCOUNT, List.of(event), routing, isHeld);
+    }
+
+    /** One request, whose body has a line for each event. */
+    List<NewTask> receive(String account, List<PaymentEvent> events, EventRouting routing, boolean isHeld) {
+        String body =
+                events.stream().map(event -> new String(event.content(), UTF_8)).collect(Collectors.joining("\n"));
+        var request = new RawRequest("POST", "https", "", "/", List.of(), body.getBytes(UTF_8), "");
+        var origin = events.size() == 1
+                ? EventRouting.Origin.SINGLE
+                : EventRouting.Origin.batch("batch-" + rig.ids().next(), false, false);
+        List<NewTask> tasks = events.stream()
+                .flatMap(event -> routing.route(account, event, origin).stream())
+                .sorted(Comparator.comparing(routed -> routed.payment().route().isOnAdditionalRoute()))
                 .map(routed -> new NewTask(
                         rig.ids().next(),
                         routed.source(),
-                        SimulatedRoutes.ACCOUNT,
+                        account,
                         "stripe",
                         routed.route(),
-                        event,
+                        routed.event(),
                         routed.effectKey(),
                         request,
                         isHeld ? new NewTask.Start.Held(Sentence.verbatim("too old")) : new NewTask.Start.Due(),
                         routed.payment()))
+                .sorted(Comparator.comparing(NewTask::key))
                 .toList();
         List<NewTask> stored = new ArrayList<>();
         List<Insertion> inserted = intake.insert(tasks, 1, LEASE);
@@ -109,17 +138,42 @@ final class SimulatedNode implements HandOver {
     void bookQueue(boolean handsOver) {
         hasCapacity = handsOver;
         booker.flush();
+        start();
+    }
+
+    private void start() {
+        for (LeasedTask task : starting) {
+            Optional<Outcome> skipped = screen.apply(task);
+            if (skipped.isEmpty()) {
+                running.add(task);
+            } else if (!skipped.get().equals(LeasedHandler.ENDED_WITHOUT_CALL)) {
+                rig.work().apply(List.of(withoutCall(task.lease(), skipped.get())));
+            }
+        }
+        starting.clear();
+    }
+
+    private static TaskTransition withoutCall(Lease lease, Outcome outcome) {
+        return switch (outcome) {
+            case Outcome.Done _ -> new TaskTransition.Done(lease);
+            case Outcome.Park park ->
+                new TaskTransition.Park(lease, Duration.ofHours(1), WaitReason.EARLY, park.reason());
+            case Outcome.Permanent failure -> new TaskTransition.Fail(lease, LastOutcome.REFUSED, failure.error());
+            default -> throw new AssertionError(outcome);
+        };
     }
 
     /** Returns whether there was anything to do. */
     boolean claim(int limit) {
         List<LeasedTask> claimed = rig.work().claim(WorkStore.Scan.DUE, ROUTES, limit, 1, LEASE, true);
-        running.addAll(claimed);
-        return !running.isEmpty();
+        starting.addAll(claimed);
+        start();
+        return !running.isEmpty() || !claimed.isEmpty();
     }
 
     void takeOverExpiredLeases() {
-        running.addAll(rig.work().claim(WorkStore.Scan.EXPIRED, ROUTES, 100, 1, LEASE, true));
+        starting.addAll(rig.work().claim(WorkStore.Scan.EXPIRED, ROUTES, 100, 1, LEASE, true));
+        start();
     }
 
     /** Describes what happened; empty if no attempt is running. */
@@ -128,6 +182,7 @@ final class SimulatedNode implements HandOver {
             return "";
         }
         LeasedTask task = running.remove(choice % running.size());
+        afterCall.accept(task);
         assertThat(rig.work().apply(List.of(transition(task, response))))
                 .as("lost leases")
                 .isEmpty();
@@ -187,7 +242,7 @@ final class SimulatedNode implements HandOver {
 
     @Override
     public void give(List<LeasedTask> tasks, Duration sinceLease) {
-        running.addAll(tasks);
+        starting.addAll(tasks);
     }
 
     @Override

@@ -3,6 +3,7 @@ package tallygate.gateway.mysql.payment;
 import static tallygate.gateway.payment.EventBuilder.event;
 
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Set;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts.Basis;
 import tallygate.gateway.ledger.EffectKey;
+import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.payment.EventBuilder;
 
 /** The provider's side of the simulation: one payment's events, and what they really amount to. */
@@ -64,7 +66,20 @@ enum SimulatedPayment {
                                     .order("A"),
                             "payment"),
                     new Sent(event("chargeback", "charged-back:1", 2500), "chargeback")),
-            Map.of("payment", 2500L, "chargeback", -2500L));
+            Map.of("payment", 2500L, "chargeback", -2500L)),
+    /** The renewal and its refund name no order. */
+    SUBSCRIPTION(
+            List.of(
+                    new Sent(
+                            event("paid", "paid:pay_1", 2000)
+                                    .order("A")
+                                    .ids("pay_1", "subscription:s1", "subscription:start:s1"),
+                            "payment"),
+                    new Sent(event("renewal", "paid:pay_2", 2100).ids("pay_2", "subscription:s1"), "renewal"),
+                    new Sent(event("refund", "refunded:9", 300).ids("pay_2"), "refund")),
+            Map.of("payment", 2000L, "renewal", 2100L, "refund", -300L));
+
+    static final List<SimulatedPayment> ONE_OFF = List.copyOf(EnumSet.range(CHECKOUT, TWO_STAGES));
 
     static final String ORDER = "A";
 
@@ -139,7 +154,13 @@ enum SimulatedPayment {
                 List.of(
                         new RealMovement("paid:pay_1", 2500, true, "captured", "settled"),
                         new RealMovement("charged-back:1", 2500, true, "chargeback"));
+            case SUBSCRIPTION -> List.of();
         };
+    }
+
+    /** Whether the entry belongs to the second period of {@link #SUBSCRIPTION}. */
+    static boolean isOfRenewal(EffectKey entry) {
+        return Set.of("pay_2", "9").contains(EntryRules.correctedEffect(entry).reference());
     }
 
     /** Whether the reported movement is the real one, undoes it, or is a running total whose increase includes it. */

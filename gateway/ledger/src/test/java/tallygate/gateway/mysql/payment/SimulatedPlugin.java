@@ -1,6 +1,7 @@
 package tallygate.gateway.mysql.payment;
 
-import java.util.Arrays;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +14,8 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts.Basis;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.EntryRules;
+import tallygate.gateway.payment.query.LedgerRow;
+import tallygate.gateway.task.EffectKeys;
 
 /**
  * A shop behind {@code format: original}. It knows only the bodies of the provider's webhooks, and nothing that the
@@ -35,19 +38,25 @@ final class SimulatedPlugin extends SimulatedReceiver {
                 webhooks.stream().anyMatch(event -> event.facts().basis() == Basis.RUNNING_TOTAL);
     }
 
-    /** A webhook that names a cart or no order names the payment, whose order the shop has known since checkout. */
-    static String shopOrder(String named) {
-        return named.isEmpty() || named.equals("cart") ? SimulatedPayment.ORDER : named;
+    /**
+     * A webhook that names a cart or no order names the payment, whose order the shop has known since checkout. For a
+     * renewal, the shop makes an order of its own.
+     */
+    static String shopOrder(EffectKey effect, String named) {
+        return SimulatedPayment.isOfRenewal(effect)
+                ? "renewal"
+                : named.isEmpty() || named.equals("cart") ? SimulatedPayment.ORDER : named;
     }
 
     @Override
     boolean receive(Delivery delivery) {
-        PaymentEvent webhook = webhooks.stream()
-                .filter(event ->
-                        Arrays.equals(event.content(), delivery.request().body()))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("the provider never sent this: " + delivery.eventId()));
-        apply(webhook, webhook.bizId());
+        for (String content : new String(delivery.request().body(), UTF_8).split("\n")) {
+            PaymentEvent webhook = webhooks.stream()
+                    .filter(event -> content.equals(new String(event.content(), UTF_8)))
+                    .findFirst()
+                    .orElseThrow(() -> new AssertionError("the provider never sent this: " + delivery.eventId()));
+            apply(webhook, webhook.bizId());
+        }
         return true;
     }
 
@@ -60,7 +69,7 @@ final class SimulatedPlugin extends SimulatedReceiver {
         known.add(event);
         String movement = movement(effect(event));
         if (effect(event).sign() != 0) {
-            amounts(movement).put(shopOrder(order), amount(movement));
+            amounts(movement).put(shopOrder(effect(event), order), amount(movement));
         }
     }
 
@@ -100,13 +109,28 @@ final class SimulatedPlugin extends SimulatedReceiver {
         return family + " " + (correctsPayment ? "pay_1" : effect.reference());
     }
 
+    boolean knows(EffectKey entry) {
+        return movements.containsKey(movement(entry));
+    }
+
     private Map<String, Long> amounts(String movement) {
         return movements.computeIfAbsent(movement, _ -> new HashMap<>());
     }
 
     @Override
     void bookByHand(EffectKey key, String order, long minor) {
-        amounts(movement(key)).merge(shopOrder(order), minor, Long::sum);
+        amounts(movement(key)).merge(shopOrder(key, order), minor, Long::sum);
+    }
+
+    @Override
+    void copyFamily(EffectKey effect, List<LedgerRow> ledger) {
+        movements.keySet().removeIf(movement -> movement.startsWith(SimulatedPayment.family(effect)));
+        for (LedgerRow row : ledger) {
+            EffectKey key = EffectKey.parse(EffectKeys.effect(row.effectKey()));
+            if (SimulatedPayment.isSameFamily(key, effect)) {
+                bookByHand(key, row.order(), row.amount().minor());
+            }
+        }
     }
 
     /** An operator gives one movement of one order the amount that the order's page shows. */

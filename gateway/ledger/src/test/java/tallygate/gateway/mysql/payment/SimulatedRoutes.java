@@ -5,14 +5,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 import tallygate.gateway.task.routing.EventRouting;
 import tallygate.gateway.task.routing.EventSelector;
 
 /** The configuration of the simulated endpoint, which a run can change. */
-record SimulatedRoutes(Kind main, boolean everyEvent, boolean isRenamed, boolean hasAdditional) {
+record SimulatedRoutes(
+        Kind main,
+        boolean everyEvent,
+        boolean isRenamed,
+        boolean hasAdditional,
+        boolean hasSecondAccount,
+        Select select) {
     static final String ACCOUNT = "shop";
+    /** Another endpoint of the same provider account, with the same routes. */
+    static final String SECOND_ACCOUNT = "shop2";
+
     static final String ADDITIONAL = "audit";
 
     private static final Map<SimulatedRoutes, GatewayConfig> PARSED = new ConcurrentHashMap<>();
@@ -33,6 +43,50 @@ record SimulatedRoutes(Kind main, boolean everyEvent, boolean isRenamed, boolean
         Kind(List<String> events) {
             this.events = events;
         }
+    }
+
+    /** Which route has {@code select}, and whether that matches one event of the payment or none. */
+    enum Select {
+        NONE,
+        MAIN,
+        MAIN_MISTYPED,
+        ADDITIONAL,
+        ADDITIONAL_MISTYPED;
+
+        boolean isOfMain() {
+            return this == MAIN || this == MAIN_MISTYPED;
+        }
+
+        boolean isOfAdditional() {
+            return this == ADDITIONAL || this == ADDITIONAL_MISTYPED;
+        }
+
+        Select changed() {
+            return switch (this) {
+                case NONE -> NONE;
+                case MAIN -> MAIN_MISTYPED;
+                case MAIN_MISTYPED -> MAIN;
+                case ADDITIONAL -> ADDITIONAL_MISTYPED;
+                case ADDITIONAL_MISTYPED -> ADDITIONAL;
+            };
+        }
+
+        private String settings() {
+            List<String> events = this == MAIN || this == ADDITIONAL
+                    ? List.of("intent", "paid", "authorised", "settled")
+                    : List.of("typo");
+            return events.stream()
+                    .map("payload.id == '%s'"::formatted)
+                    .collect(Collectors.joining(" || ", ", select-wait: 0s, select: \"", "\""));
+        }
+    }
+
+    SimulatedRoutes(Kind main, boolean everyEvent, boolean isRenamed, boolean hasAdditional) {
+        this(main, everyEvent, isRenamed, hasAdditional, false, Select.NONE);
+    }
+
+    SimulatedRoutes with(boolean hasSecondAccount, Select select) {
+        return new SimulatedRoutes(main, everyEvent, isRenamed, hasAdditional, hasSecondAccount, select);
     }
 
     String mainName() {
@@ -73,9 +127,10 @@ record SimulatedRoutes(Kind main, boolean everyEvent, boolean isRenamed, boolean
             mode: development
             endpoints:
               - { name: shop, provider: stripe, secrets: [whsec_simulated], route: %1$s, additional-routes: [%2$s] }
+              %7$s- { name: shop2, provider: stripe, secrets: [whsec_simulated2], route: %1$s, additional-routes: [%2$s] }
             routes:
-              %1$s: { handler: %3$s, order-wait: %4$s%5$s }
-              audit: { handler: %6$s, order-wait: 0s }
+              %1$s: { handler: %3$s, order-wait: %4$s%5$s%8$s }
+              audit: { handler: %6$s, order-wait: 0s%9$s }
             sagas:
               participants: { stock: { url: "http://127.0.0.1:9/" } }
               definitions: { order: { steps: [{ name: book, participant: stock, action: /book, compensation: /undo }] } }
@@ -85,7 +140,10 @@ record SimulatedRoutes(Kind main, boolean everyEvent, boolean isRenamed, boolean
                         main == Kind.SAGA ? "{ kind: saga, saga: order }" : main == Kind.PLUGIN ? original : http,
                         main == Kind.SAGA ? "1h" : "0s",
                         main.events.isEmpty() ? "" : ", events: [\"" + String.join("\", \"", main.events) + "\"]",
-                        main == Kind.BESIDE_PLUGIN ? original : http);
+                        (main == Kind.BESIDE_PLUGIN ? original : http).replace(":9/", ":9/audit"),
+                        hasSecondAccount ? "" : "#",
+                        select.isOfMain() ? select.settings() : "",
+                        select.isOfAdditional() ? select.settings() : "");
         Loading loading = GatewayConfig.parse(text, Path.of("."), Map.of());
         if (loading instanceof Loading.Loaded loaded) {
             return loaded.config();

@@ -19,8 +19,9 @@ public record Cells(Columns columns, TableReader.Row row, ReadContext context) {
     /** A spreadsheet writes a sign or a decimal separator. 4E123456789012345 is a valid PayPal id. */
     private static final Pattern DAMAGED_ID = Pattern.compile(
             "\\d+([.,]\\d+[eE][+-]?|[eE]\\+)\\d+|\\d{1,3}(,\\d{3}){3,8}|\\d{10,}[.,]0+|#(N/A|[A-Z/0]+[!?]|#+)");
-    /** Western text has single accented letters. Other text that is read in a wrong code page seldom does. */
-    private static final Pattern BEYOND_ONE_ACCENT = Pattern.compile("[^\\p{ASCII}À-ÿ]|\\P{ASCII}{2}");
+    /** An id without these is read rightly in any Latin code page: a letter that they share, beside an ASCII letter. */
+    private static final Pattern DEPENDS_ON_CODE_PAGE =
+            Pattern.compile("[^\\p{ASCII}áâäçéëíîóôöúüßÄÉÖÜ]|(?<![A-Za-z])\\P{ASCII}(?![A-Za-z])");
 
     private static final int MAX_ID_BYTES = 600;
 
@@ -49,7 +50,8 @@ public record Cells(Columns columns, TableReader.Row row, ReadContext context) {
             throw invalid(column, Sentence.of("file.id-rewritten"));
         }
         if (id.indexOf(Decoding.UNDECODED) >= 0
-                || (context.isCharsetInDoubt() && BEYOND_ONE_ACCENT.matcher(id).find())) {
+                || (context.isCharsetInDoubt()
+                        && DEPENDS_ON_CODE_PAGE.matcher(id).find())) {
             throw invalid(column, Sentence.of("file.charset"));
         }
         return Normalizer.normalize(id, Normalizer.Form.NFC);

@@ -86,7 +86,7 @@ public final class ReadContext {
     }
 
     public void endTable() throws BadStatementException {
-        Optional<Sentence> swapped = times.swappedColumn();
+        Optional<Sentence> swapped = times.swappedColumn(expected.period().isPresent());
         if (swapped.isPresent()) {
             throw new BadStatementException(swapped.get());
         }

@@ -51,6 +51,7 @@ public final class TimeParser {
 
     private final Map<String, String> textDates = new LinkedHashMap<>();
     private final Map<String, Boolean> isConvertedUpTo12th = new HashMap<>();
+    private final Map<String, DateSpread> spreads = new LinkedHashMap<>();
 
     TimeParser(DateOrder order) {
         this.order = order;
@@ -63,6 +64,7 @@ public final class TimeParser {
     public void startTable(TableReader table) {
         serialOffsetDays = table.uses1904Dates() ? 1462 : 0;
         textDates.clear();
+        spreads.clear();
         isConvertedUpTo12th.clear();
     }
 
@@ -73,6 +75,7 @@ public final class TimeParser {
     public ZonedDateTime parse(String column, String value, ZoneId zone) throws BadRowException {
         isTextDate = false;
         ZonedDateTime time = parse(value, zone);
+        spreads.computeIfAbsent(column, _ -> new DateSpread()).add(time.toLocalDate());
         int day = time.getDayOfMonth();
         if (day > 12 && isTextDate) {
             textDates.putIfAbsent(column, value);
@@ -82,12 +85,20 @@ public final class TimeParser {
         return time;
     }
 
-    /** The problem of a column whose days and months are swapped, in the table that has just been read. */
-    Optional<Sentence> swappedColumn() {
+    /**
+     * The problem of a column whose days and months are swapped, in the table that has just been read.
+     *
+     * @param hasPeriod the user has named the days, which tells better than their spread
+     */
+    Optional<Sentence> swappedColumn(boolean hasPeriod) {
         return textDates.entrySet().stream()
                 .filter(text -> isConvertedUpTo12th.getOrDefault(text.getKey(), false))
                 .map(text -> Sentence.of("file.swapped-dates", text.getKey(), text.getValue()))
-                .findFirst();
+                .findFirst()
+                .or(() -> spreads.entrySet().stream()
+                        .filter(spread -> !hasPeriod && spread.getValue().looksSwapped())
+                        .map(spread -> Sentence.of("file.spread-dates", spread.getKey()))
+                        .findFirst());
     }
 
     /** A date without a time means the start of that day. */

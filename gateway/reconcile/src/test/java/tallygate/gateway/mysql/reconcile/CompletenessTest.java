@@ -170,9 +170,9 @@ class CompletenessTest extends ReconcileRig {
         // The second date shows how to read the first.
         byte[] month = utf8(HEADER
                 + charge(1).replace("2026-05-02", "05/02/2026")
-                + charge(2).replace("2026-05-02", "05/13/2026"));
+                + charge(2).replace("2026-05-02", "04/28/2026"));
         assertThat(reconcile(MANUAL, DAY, month, false).isComplete()).isFalse();
-        assertThat(reconcile(MANUAL, DAY.plusDays(11), month, false).rows()).isEqualTo(Map.of("callback-missing", 1L));
+        assertThat(reconcile(MANUAL, DAY.minusDays(4), month, false).rows()).isEqualTo(Map.of("callback-missing", 1L));
         assertThat(reconciliation().run(MANUAL, DAY, false).isComplete()).isTrue();
     }
 

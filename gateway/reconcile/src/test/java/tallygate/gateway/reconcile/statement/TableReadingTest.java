@@ -130,6 +130,32 @@ class TableReadingTest {
     }
 
     @Test
+    void refusesAMonthWhoseFirstDaysAreSpreadOverTheYear() {
+        var anyDays = new ExpectedStatement(Optional.empty(), Set.of(), "", ReadOptions.DEFAULT, DAY.lastDay(), false);
+
+        Read.refusal(STRIPE, rowsOn("2026-01-05", "2026-02-05", "2026-05-13", "2026-05-21"), anyDays)
+                .hasMessageContaining("day and month swapped");
+        assertThat(Read.rows(STRIPE, rowsOn("2026-01-05", "2026-02-07", "2026-05-13", "2026-05-21"), anyDays))
+                .hasSize(4);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"windows-1254, Sipariş-1", "windows-1250, Objednávka-č1", "windows-1251, А-1001", "windows-1251, Б-1001"
+    })
+    void refusesALetterThatDiffersBetweenCodePages(Charset charset, String order) {
+        Read.refusal(STRIPE, (HEADER + ROW.replace("Thé-1", order)).getBytes(charset), DAY)
+                .hasMessageContaining("set the account's charset");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GBK, 订单-1", "windows-1251, Заказ-1"})
+    void anAccountsCharsetLeavesUtf8AsItIs(Charset charset, String order) {
+        assertThat(Read.rows(STRIPE, HEADER + ROW.replace("Thé-1", order), may(Optional.of(charset))))
+                .extracting(row -> row.ids().order())
+                .containsExactly(order);
+    }
+
+    @Test
     void refusesARowFarOutsideTheNamedPeriod() {
         Read.refusal(STRIPE, rowsOn("2026-03-05", "2026-05-05"), may(Optional.empty()))
                 .hasMessageContaining("2026-03-05, far outside the named period");
@@ -153,13 +179,13 @@ class TableReadingTest {
 
         assertThat(read(STRIPE, (header + row.formatted("A-1", text)).getBytes(charset)))
                 .hasSize(1);
-        assertThat(Read.rows(STRIPE, inOrder, may(Optional.of(charset)))
-                        .getFirst()
-                        .ids()
-                        .order())
-                .isEqualTo("A-" + text);
         // These two characters are also valid UTF-8, which nothing can tell.
         if (!text.equals("陆平")) {
+            assertThat(Read.rows(STRIPE, inOrder, may(Optional.of(charset)))
+                            .getFirst()
+                            .ids()
+                            .order())
+                    .isEqualTo("A-" + text);
             Read.refusal(STRIPE, inOrder, DAY).hasMessageContaining("set the account's charset");
         }
     }

@@ -45,7 +45,7 @@ class FormNoticeTest {
         assertThat(rig.routes())
                 .filteredOn(route -> route.isWrite()
                         && !route.isApi()
-                        && !route.pattern().matches("/(log(in|out)|password|confirm|account)"))
+                        && !route.pattern().matches("/(log(in|out)|password|confirm|account|payments)"))
                 .hasSizeGreaterThan(40)
                 .allSatisfy(route -> {
                     rig.advanceClock(Duration.ofSeconds(1));

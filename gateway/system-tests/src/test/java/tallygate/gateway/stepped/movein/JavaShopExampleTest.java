@@ -72,6 +72,7 @@ class JavaShopExampleTest {
     private Path runCommands(String server) throws Exception {
         Path keys = Files.createDirectory(folder.resolve("keys"));
         Files.createDirectory(folder.resolve("secrets"));
+        Files.writeString(folder.resolve("secrets/alert-url"), server + "/alerts");
         Files.writeString(keys.resolve("pub_key.pem"), wechat.keys().get("public-keys"));
         Files.writeString(keys.resolve("apiclient_key.pem"), wechat.keys().get("merchant-private-key"));
         Files.writeString(keys.resolve("alipay_public_key.txt"), alipay.keys().get("public-key"));

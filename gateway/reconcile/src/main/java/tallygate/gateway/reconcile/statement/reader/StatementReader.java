@@ -16,7 +16,6 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -138,24 +137,26 @@ public final class StatementReader {
                 UnionPayParser.read(new TextLines(content, StandardCharsets.ISO_8859_1, maxChars), context);
                 return true;
             }
-            Optional<Charset> declared = context.expected().isFetched()
-                    ? Optional.of(format.charset())
-                    : context.expected().options().charset();
-            if (declared.isPresent()) {
-                return readTable(name, delimited(content, declared.get()), false);
+            if (context.expected().isFetched()) {
+                return readTable(name, delimited(content, format.charset()), false);
             }
             // The first character beyond ASCII may be far down the file, so the detector needs all of it.
             Path file = Files.createTempFile(Files.createDirectories(scratch), "tallygate-statement", ".txt");
             try (OutputStream out = Files.newOutputStream(file);
                     InputStream in = Files.newInputStream(file)) {
                 content.transferTo(out);
-                String detected = Objects.requireNonNullElse(
-                        UniversalDetector.detectCharset(file), format.charset().name());
-                Charset charset = Charset.forName(detected, format.charset());
-                return readTable(
-                        name,
-                        delimited(in, charset),
-                        charset.canEncode() && charset.newEncoder().maxBytesPerChar() == 1);
+                Optional<Charset> detected = Optional.ofNullable(UniversalDetector.detectCharset(file))
+                        .map(found -> Charset.forName(found, format.charset()));
+                // An account's charset is for the files that people save again, beside which originals still come.
+                Optional<Charset> configured = context.expected()
+                        .options()
+                        .charset()
+                        .filter(_ -> !detected.equals(Optional.of(StandardCharsets.UTF_8)));
+                Charset charset = configured.or(() -> detected).orElse(format.charset());
+                boolean isGuessed = configured.isEmpty()
+                        && charset.canEncode()
+                        && charset.newEncoder().maxBytesPerChar() == 1;
+                return readTable(name, delimited(in, charset), isGuessed);
             } finally {
                 Files.delete(file);
             }
