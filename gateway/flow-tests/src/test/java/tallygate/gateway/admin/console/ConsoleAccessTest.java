@@ -256,7 +256,7 @@ class ConsoleAccessTest {
         }
         assertThat(body(lin.get("/payments?q=nobody%40example.org")))
                 .contains("No payment matches", "still has its payload")
-                .doesNotContain("version 0.4.0", "nobody%40example.org");
+                .doesNotContain("version 0.4.0", "/tasks?q=nobody");
         assertThat(body(lin.get("/tasks?q=order-evt")))
                 .contains("name=\"orderPrefix\" value=\"order-evt\"", "/tasks/" + task);
     }

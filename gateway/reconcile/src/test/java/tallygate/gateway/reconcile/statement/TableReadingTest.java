@@ -155,6 +155,23 @@ class TableReadingTest {
                 .containsExactly(order);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"GBK", "UTF-8"})
+    void readsAFetchedAlipayBill(Charset charset) {
+        var fetched = new ExpectedStatement(DAY.period(), Set.of(), "", ReadOptions.DEFAULT, DAY.lastDay(), true);
+        String bill = """
+            #支付宝业务明细查询
+            #业务明细列表
+            支付宝交易号,商户订单号,业务类型,完成时间,订单金额（元）,商家实收（元）,退款批次号/请求号
+            T1,订单1,交易,2026-05-21 10:00:00,10.00,10.00,
+            #业务明细列表结束
+            """;
+
+        assertThat(Read.rows(ProviderFormat.ALIPAY, bill.getBytes(charset), fetched))
+                .extracting(row -> row.ids().order())
+                .containsExactly("订单1");
+    }
+
     @Test
     void refusesARowFarOutsideTheNamedPeriod() {
         Read.refusal(STRIPE, rowsOn("2026-03-05", "2026-05-05"), may(Optional.empty()))

@@ -137,7 +137,8 @@ public final class StatementReader {
                 UnionPayParser.read(new TextLines(content, StandardCharsets.ISO_8859_1, maxChars), context);
                 return true;
             }
-            if (context.expected().isFetched()) {
+            boolean isFetched = context.expected().isFetched();
+            if (isFetched && format.charset().equals(StandardCharsets.UTF_8)) {
                 return readTable(name, delimited(content, format.charset()), false);
             }
             // The first character beyond ASCII may be far down the file, so the detector needs all of it.
@@ -147,10 +148,11 @@ public final class StatementReader {
                 content.transferTo(out);
                 Optional<Charset> detected = Optional.ofNullable(UniversalDetector.detectCharset(file))
                         .map(found -> Charset.forName(found, format.charset()));
-                // An account's charset is for the files that people save again, beside which originals still come.
-                Optional<Charset> configured = context.expected()
-                        .options()
-                        .charset()
+                // A declared charset does not apply to valid UTF-8, such as an original among files that people save
+                // again.
+                Optional<Charset> configured = (isFetched
+                                ? Optional.of(format.charset())
+                                : context.expected().options().charset())
                         .filter(_ -> !detected.equals(Optional.of(StandardCharsets.UTF_8)));
                 Charset charset = configured.or(() -> detected).orElse(format.charset());
                 boolean isGuessed = configured.isEmpty()
