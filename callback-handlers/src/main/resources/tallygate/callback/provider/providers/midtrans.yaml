@@ -97,6 +97,8 @@ events:
   announces:
     # Only the last refund of the list is booked. An earlier one may have had no notification of its own.
     - { when: { "key:trust-unsigned-fields": "true", "json:/transaction_status": ["*refund", "*chargeback"], "json:/refunds/1/refund_amount": "*", "json:/refund_amount": "*" }, money: out, total: "json:/refund_amount" }
+    # A shop may have waited for the bank's confirmation of a refund from before the opening.
+    - { when: { "key:trust-unsigned-fields": "true", "json:/transaction_status": "*refund", "json:/refunds/-/bank_confirmed_at": "*" }, money: out, total: "json:/refund_amount" }
   restates:
     # A card payment was reported when it was captured.
     - { when: { "json:/transaction_status": settlement, "json:/payment_type": credit_card }, value: "json:/transaction_time", unit: local, pattern: "yyyy-MM-dd HH:mm:ss", zone: "+07:00" }
@@ -141,8 +143,8 @@ page:
   support: lifecycle
   refunds: booked
   chargebacks: booked
-  booking-en: "SNAP notifications are fully signed; SNAP refunds are booked only if they carry `additionalInfo.totalRefundAmount`. A classic refund is booked at its first notification that arrives. The bank's confirmation of a refund from before the opening books nothing. A fee that the buyer bears is not booked: the amount is `original_amount`. If a notification lists several refunds, the last is booked; earlier ones that a booked payment lacks are reported."
-  booking-zh: "SNAP 通知整体签名；SNAP 退款仅在带有 `additionalInfo.totalRefundAmount` 时入账。经典通知的退款按最先到达的通知入账。启用之前所发起退款的银行确认不入账。买家承担的手续费不入账，金额取 `original_amount`。一条通知列出多笔退款时只按最后一笔入账；已入账的支付若缺少更早的退款，会产生差异。"
+  booking-en: "SNAP notifications are fully signed; SNAP refunds are booked only if they carry `additionalInfo.totalRefundAmount`. A classic refund is booked at its first notification that arrives. The bank's confirmation of a refund from before the opening is reported instead, since your shop may have it. A fee that the buyer bears is not booked: the amount is `original_amount`. If a notification lists several refunds, the last is booked; earlier ones that a booked payment lacks are reported."
+  booking-zh: "SNAP 通知整体签名；SNAP 退款仅在带有 `additionalInfo.totalRefundAmount` 时入账。经典通知的退款按最先到达的通知入账。启用之前所发起退款的银行确认不入账，而是报告出来，因为商城可能已经记过这笔退款。买家承担的手续费不入账，金额取 `original_amount`。一条通知列出多笔退款时只按最后一笔入账；已入账的支付若缺少更早的退款，会产生差异。"
   key-secrets-zh: "server key（代付通知用 merchant key）"
   key-public-key-zh: "Midtrans 用于 SNAP-BI 通知的公钥"
   key-test-private-key-zh: "自备的密钥，仅用于生成 SNAP-BI 测试通知"

@@ -51,8 +51,17 @@ public final class GapRules {
     }
 
     private Optional<Gap.Cause> unmatched(Fact fact) {
-        if (fact.isOpening() || fact.source().isHistory()) {
+        if (fact.source().isHistory()) {
             return Optional.empty();
+        }
+        if (fact.isOpening()) {
+            // With a total, the definition says that the shop may have waited for this event.
+            boolean mayBeAwaited = fact.announcement().totalMinor() > 0
+                    && fact.report()
+                            .filter(report -> report.effect().sign() < 0)
+                            .isPresent()
+                    && balance.counted().stream().noneMatch(position -> fact.reports(position.effect()));
+            return mayBeAwaited ? Optional.of(Gap.Cause.MONEY_OUT) : Optional.empty();
         }
         if (fact.report().filter(this::voidsBookedRefund).isPresent()) {
             return Optional.of(Gap.Cause.VOIDED_REFUND);

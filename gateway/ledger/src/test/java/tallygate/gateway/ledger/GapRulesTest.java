@@ -35,6 +35,17 @@ class GapRulesTest {
         return effect("paid:p", 1000);
     }
 
+    @Test
+    void anOlderRefundThatTheShopMayHaveWaitedForIsReported() {
+        var total = new Announcement(Direction.OUT, Announcement.ANY, false, 100);
+        FactBuilder confirmed =
+                effect("refunded:r", 100).id("c").source(Fact.Source.OPENING).announces(total);
+
+        assertThat(gaps(confirmed)).containsExactly("c MONEY_OUT");
+        assertThat(gaps(confirmed, effect("refunded:r", 100))).isEmpty();
+        assertThat(gaps(effect("refunded:r", 100).source(Fact.Source.OPENING))).isEmpty();
+    }
+
     private static FactBuilder out(String reference, boolean isDispute, long total) {
         return notice("n").announces(new Announcement(Direction.OUT, reference, isDispute, total));
     }
