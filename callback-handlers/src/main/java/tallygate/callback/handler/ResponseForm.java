@@ -154,7 +154,10 @@ public record ResponseForm(String text, Meaning meaning) {
 
     /** A {@code status} of 0 is a failure in many PHP shops. */
     private static boolean isSuccessCode(String key, String value) {
-        return CODE_FIELDS.contains(key) && (value.equals("200") || (value.equals("0") && !key.contains("stat")));
+        return CODE_FIELDS.contains(key)
+                && (value.equals("200")
+                        || value.matches("(?i)no.?errors?")
+                        || (value.equals("0") && !key.contains("stat")));
     }
 
     public boolean saysSuccess() {

@@ -65,6 +65,7 @@ class ResponseFormTest {
         {"id":17}                      | USUAL
         {"code":0,"msg":"saved"}       | USUAL
         {"errcode":0}                  | USUAL
+        {"code":"NO_ERROR"}            | USUAL
         {"status":200,"success":true}  | USUAL
         <p>Thanks</p>                  | USUAL
         {"code":1}                     | UNKNOWN
