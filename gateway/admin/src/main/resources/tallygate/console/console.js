@@ -54,7 +54,7 @@
     }
     const row = chosen();
     switch (event.key) {
-      case "/": { const field = document.querySelector(".seek input"); if (field) { event.preventDefault(); field.focus(); } break; }
+      case "/": { const field = document.getElementById("q"); if (field) { event.preventDefault(); field.focus(); } break; }
       case "j": step(1); break;
       case "k": step(-1); break;
       case "x": { const box = row && row.querySelector('input[type="checkbox"]'); if (box) box.checked = !box.checked; break; }
