@@ -38,14 +38,18 @@ public final class SelectionUpdates {
     private static final MultiRowSql DECLINED = MultiRowSql.of(
             "SELECT id, route FROM async_task FORCE INDEX (PRIMARY) WHERE " + IS_DECLINED + " AND id IN ((…))", "?");
 
-    /** A task whose payload has expired still delivers its entry. */
+    /**
+     * A task whose payload has expired still delivers its entry. A webhook for an unchanged shop is booked again first,
+     * since an operator may have moved its payment while it was declined.
+     */
     private static final String SELECT = """
         UPDATE async_task
            SET status = {task.pending}, payment_flags = payment_flags & ~({flag.ignored} | {flag.not_selected}), retry_count = 0,
                payload_key = IF(payload IS NULL, 0, payload_key), payload = COALESCE(payload, '{}'), end_reason = NULL,
-               route = ?, lane = ?, next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
+               route = ?, lane = IF(payment_flags & {flag.original_format} <> 0, %d, ?),
+               next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND %s
-        """.formatted(IS_DECLINED);
+        """.formatted(LaneIds.BOOKING, IS_DECLINED);
 
     private SelectionUpdates() {}
 

@@ -232,6 +232,8 @@ class MoneySimulationTest {
         nor is one for a route that was removed since | RUNNING_TOTALS | SAGA | ADDITIONAL_MISTYPED | SEND 105491, DELIVER_ALL, SEND 994373, TOGGLE_ADDITIONAL_ROUTE, ASSIGN 434630
         a renamed route selects what it had declined | RUNNING_TOTALS | PLUGIN | MAIN_MISTYPED | SEND_BATCH 53175, RENAME_ROUTE
         a declined webhook outlasts the provider's correction | CHECKOUT | PLUGIN | MAIN_MISTYPED | SEND_BATCH 883543, CLAIM 167196, SEND_BATCH 1016792, CLAIM 237235, SEND 433328
+        a declined webhook is selected after a move | FAILED_CAPTURE | BESIDE_PLUGIN | ADDITIONAL | SEND 307505, ASSIGN 818405, DELIVER_ALL 543149
+        the same while the shop is corrected | CHECKOUT | PLUGIN | MAIN | SEND 780781, SEND 646694, CLAIM 572371, ASSIGN 717380, SEND 45433, EXPIRE 576436, CLAIM 836030, FOLLOW_ADVICE
         a saga's entry of nothing gets its order late | RUNNING_TOTALS | SAGA | MAIN | SEND 127829, SEND_ELSEWHERE 547249, VOID 59120, CLAIM 1030082, EXPIRE, SEND_ELSEWHERE 516498, SEND 299407, REVOKE_KEY, ASSIGN 103821, RELEASE 655665, CLAIM 629056
         """)
     void soDoTheseWithSelect(
@@ -253,6 +255,10 @@ class MoneySimulationTest {
         earlier totals are being forwarded when the provider names its order | RUNNING_TOTALS | BESIDE_PLUGIN | true | SEND_UNBOOKED 230798, ASSIGN 433600, BOOK_QUEUE 1, BOOK_DUE, SEND_UNBOOKED 566785, SEND 117678, SEND 1041578, FOLLOW_ADVICE
         a shop is corrected while a batch with the voided event is on its way | SUBSCRIPTION | PLUGIN | true | SEND_BATCH 129370, VOID 682000, CLAIM 532965, BOOK_DUE, FOLLOW_ADVICE
         a lost record of two accounts is rebuilt as one | TWO_STAGES | PLUGIN | false | SEND 830986, SEND_ELSEWHERE 896485, SEND_UNBOOKED 559304, SEND 764489, REBUILD 203337
+        a route is renamed while the second account's copy is queued | PARTIAL_CAPTURE | PLUGIN | false | SEND_ELSEWHERE 817251, EXPIRE 162898, SEND 82932, SEND_ELSEWHERE 493875, RENAME_ROUTE 450386
+        the same for a saga | RUNNING_TOTALS | SAGA | true | SEND_HELD 1047301, SEND_ELSEWHERE 11811, EXPIRE 997764, SEND_UNBOOKED 328436, SEND 1014478, SEND_ELSEWHERE 772638, RENAME_ROUTE 452626
+        a rebuild of an event that is held at one account and booked at the other | PARTIAL_CAPTURE | PLUGIN | true | SEND_BATCH 469854, SEND_HELD 169738, SEND_ELSEWHERE 649195, REBUILD 746523
+        a lost record of a subscription whose periods have different orders | SUBSCRIPTION | SAGA | true | SEND 917324, ASSIGN 1042122, SEND 854798, SEND 682500, REBUILD 959763
         a reversal that is sent again without its effect | FAILED_CAPTURE | SAGA | false | SEND 1, SEND 11, CLAIM 3, SEND 7, RESPOND 13, RESPOND, CLAIM 3, RESPOND 14
         a reversal whose task expires before its target comes | CHECKOUT | HTTP | false | SEND 11, SEND 26, DELIVER_ALL, EXPIRE
         an assignment while the event is still queued | CHECKOUT | HTTP | false | SEND_UNBOOKED 11, ASSIGN

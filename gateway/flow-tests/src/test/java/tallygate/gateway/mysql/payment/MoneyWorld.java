@@ -456,6 +456,7 @@ final class MoneyWorld {
         execute("DELETE FROM task_attempt WHERE task_id IN (SELECT id FROM async_task" + ended + ")");
         execute(LedgerDifferences.ALLOW_EXPIRY);
         execute("DELETE FROM async_task" + ended);
+        execute("DELETE FROM batch_delivery WHERE task_id NOT IN (SELECT id FROM async_task)");
         hasExpired = true;
     }
 
@@ -572,8 +573,9 @@ final class MoneyWorld {
             return "refused after " + damage;
         }
         payments.forEach(key -> approvals.request(new OperatorAction.RebuildPayment(key, ""), OPERATOR, "damaged"));
-        // A typed reference can have made the payment part of a record from which no stored task leads back to it.
-        if (bookkeeper.hasBooked()
+        // A typed reference or a renewal can have made the payment part of a record from which no stored task leads
+        // back to it.
+        if ((bookkeeper.hasBooked() || payment == SimulatedPayment.SUBSCRIPTION)
                 && !payments.contains(PAYMENT)
                 && check.check(PAYMENT, order).isPresent()) {
             approvals.request(new OperatorAction.RebuildPayment(PAYMENT, order), OPERATOR, "still differs");

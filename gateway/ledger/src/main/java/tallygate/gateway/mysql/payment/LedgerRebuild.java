@@ -69,9 +69,8 @@ public final class LedgerRebuild {
         this.ledger = new LockedLedger(session, key, order);
         this.records = new PaymentRows(session, true);
         Payment record = findTasks();
-        // A typed reference can join two payments that no index leads from one to the other.
-        if (record.facts().isEmpty()
-                && tasks.values().stream().anyMatch(task -> task.fact().isAdjustment())) {
+        // A typed reference or a subscription can join two payments that no index leads from one to the other.
+        if (record.facts().isEmpty()) {
             keys.addAll(records.searchPointers(ledger.key()));
             record = findTasks();
         }

@@ -153,8 +153,11 @@ final class SharedPayments {
     }
 
     private PaymentTask withScope(PaymentTask task, List<Use> uses) {
-        String route = task.event().route();
         boolean wasMain = task.scope().equals(Payment.MAIN);
+        // The route may have been renamed since the task was stored.
+        String route = context.route(task.event(), task.event().route(), wasMain)
+                .map(BookingContext.Route::name)
+                .orElse(task.event().route());
         List<Use> elsewhere = uses.stream()
                 .filter(use -> !task.accounts().contains(use.account()))
                 .toList();

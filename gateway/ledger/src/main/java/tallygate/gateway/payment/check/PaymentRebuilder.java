@@ -2,6 +2,7 @@ package tallygate.gateway.payment.check;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +85,9 @@ public final class PaymentRebuilder {
         boolean isShared = tasks.stream()
                 .anyMatch(task ->
                         !task.accounts().contains(tasks.getFirst().event().account()));
-        tasks.forEach(task -> listed.put(task.id(), Member.of(task, eventId(task), isShared)));
+        tasks.stream()
+                .sorted(Comparator.comparing(this::isHeldRepetition))
+                .forEach(task -> listed.put(task.id(), Member.of(task, eventId(task), isShared)));
         List<Member> members = List.copyOf(listed.values());
         List<Fact> facts = facts(members);
         entries = evidence.entries(Balance.of(facts));
@@ -114,6 +117,17 @@ public final class PaymentRebuilder {
         requireOrdersOfTasks(payment);
         requireProvidersOrders(payment);
         return payment;
+    }
+
+    /** An event counts by the task that was booked first. If another account's carries its entry, that was the one. */
+    private boolean isHeldRepetition(PaymentTask task) {
+        return task.isHeld()
+                && tasks.stream()
+                        .anyMatch(
+                                other -> other.event().id().equals(task.event().id())
+                                        && !task.accounts()
+                                                .contains(other.event().account())
+                                        && other.carriedKey().isPresent());
     }
 
     /**
