@@ -108,12 +108,14 @@ class StuckEntryFlowTest {
         reload("", "");
         String refund = StripeEvents.moneyBack("re_8836178914139993", "refund", "A", 300, "succeeded");
         send(gateway.payment("A", 1200), StripeEvents.event("evt_refund", "refund.created", gateway.now(), refund));
+        // A row from before the account opened would be left to the shop.
+        String day = gateway.now().toString().substring(0, 10);
+        String time = gateway.now().toString().substring(11, 19);
         gateway.advance(Duration.ofDays(2));
-        String day = gateway.now().minus(Duration.ofDays(2)).toString().substring(0, 10);
         var upload = gateway.post("/api/v1/statements/shop?name=report.csv&day=" + day, """
             balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,payment_intent_id,payment_metadata[order_id]
-            txn_1,%s 10:00:00,usd,-3.00,0,-3.00,refund,re_8836178914139990,pi_A,A
-            """.formatted(day));
+            txn_1,%s %s,usd,-3.00,0,-3.00,refund,re_8836178914139990,pi_A,A
+            """.formatted(day, time));
         assertThat(upload.status()).as(upload.body()).isBetween(200, 202);
         gateway.post("/api/v1/statements/shop/" + day + "/run", "{}");
         settle();
