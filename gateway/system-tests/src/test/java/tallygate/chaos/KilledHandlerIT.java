@@ -148,7 +148,7 @@ class KilledHandlerIT {
         boolean isCommitted = moment == Moment.AFTER_COMMIT;
         for (Node node : nodes) {
             node.awaitOpen();
-            node.proxy.breakAt(isCommitted ? FaultProxy.Cut.UNANSWERED : FaultProxy.Cut.SILENT, "COMMIT");
+            node.proxy.breakAtCommitOf(isCommitted ? FaultProxy.Cut.UNANSWERED : FaultProxy.Cut.SILENT, "coupons");
         }
         String movement = send(order, delta);
         Node victim = await().atMost(SOON)

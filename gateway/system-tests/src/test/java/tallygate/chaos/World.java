@@ -95,7 +95,7 @@ final class World implements AutoCloseable {
               - { name: flow, provider: stripe, secrets: ["%s"], route: flow }
             routes:
               orders:
-                handler: { kind: http, url: "http://%s:%d/effects", timeout: 1s, connect-timeout: 1s }
+                handler: { kind: http, url: "http://%s:%d/effects", secret: none, timeout: 1s, connect-timeout: 1s }
                 concurrency: 32
                 poison: 0
                 breaker: { calls: 40, percent: 80, window: 5s, open: 1s, open-max: 2s, probes: 3, ramp: 1s }
@@ -106,7 +106,7 @@ final class World implements AutoCloseable {
                 breaker: { calls: 40, percent: 80, window: 5s, open: 1s, open-max: 2s, probes: 3, ramp: 1s }
             sagas:
               participants:
-                chain: { url: "http://%s:%d/saga", connect-timeout: 1s }
+                chain: { url: "http://%s:%d/saga", secret: none, connect-timeout: 1s }
               definitions:
                 flow:
                   version: 1
