@@ -1,7 +1,6 @@
 package tallygate.gateway.payment;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,6 +39,11 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
                     task.event().route(),
                     eventId,
                     isShared ? task.event().account() : "");
+        }
+
+        /** Also true of an event that the main route does not select. */
+        public boolean isOfMainRoute() {
+            return scope.equals(MAIN) || scope.equals(IGNORED);
         }
     }
 
@@ -164,20 +168,6 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
         List<T> all = new ArrayList<>(one);
         all.addAll(other);
         return all;
-    }
-
-    /**
-     * Whether the task's event already had an earlier task on the main route. Members are in the order of their
-     * booking.
-     */
-    public static boolean isRepetition(Collection<Member> members, PaymentTask task) {
-        for (Member member : members) {
-            boolean isMain = member.scope().equals(MAIN) || member.scope().equals(IGNORED);
-            if (isMain && member.eventId().equals(task.event().id())) {
-                return !member.task().equals(task.id());
-            }
-        }
-        return false;
     }
 
     /** What its facts call for beyond its entries: new ones, and those whose empty order is known by now. */

@@ -254,6 +254,7 @@ class MoneySimulationTest {
     @CsvSource(delimiter = '|', textBlock = """
         earlier totals are being forwarded when the provider names its order | RUNNING_TOTALS | BESIDE_PLUGIN | true | SEND_UNBOOKED 230798, ASSIGN 433600, BOOK_QUEUE 1, BOOK_DUE, SEND_UNBOOKED 566785, SEND 117678, SEND 1041578, FOLLOW_ADVICE
         a shop is corrected while a batch with the voided event is on its way | SUBSCRIPTION | PLUGIN | true | SEND_BATCH 129370, VOID 682000, CLAIM 532965, BOOK_DUE, FOLLOW_ADVICE
+        an additional route releases an event of a payment that two accounts share | RUNNING_TOTALS | HTTP | true | SEND_HELD 937531, SEND_ELSEWHERE 251519, RELEASE 427420, DELIVER_ALL
         a lost record of two accounts is rebuilt as one | TWO_STAGES | PLUGIN | false | SEND 830986, SEND_ELSEWHERE 896485, SEND_UNBOOKED 559304, SEND 764489, REBUILD 203337
         a route is renamed while the second account's copy is queued | PARTIAL_CAPTURE | PLUGIN | false | SEND_ELSEWHERE 817251, EXPIRE 162898, SEND 82932, SEND_ELSEWHERE 493875, RENAME_ROUTE 450386
         the same for a saga | RUNNING_TOTALS | SAGA | true | SEND_HELD 1047301, SEND_ELSEWHERE 11811, EXPIRE 997764, SEND_UNBOOKED 328436, SEND 1014478, SEND_ELSEWHERE 772638, RENAME_ROUTE 452626

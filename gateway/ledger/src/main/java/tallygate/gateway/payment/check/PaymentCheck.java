@@ -196,7 +196,7 @@ public final class PaymentCheck {
             boolean isSuperseded =
                     task.info().event().isRecovered() && task.info().booking().isSibling();
             if (!task.info().booking().isFromEarlierVersion() && !isSuperseded) {
-                facts.update(task, Payment.isRepetition(payment.members(), task));
+                facts.update(task, payment.members());
             }
         }
         facts.correct(tasks);

@@ -250,7 +250,7 @@ public final class PaymentRebuilder {
         var facts = new FactSet(record.facts().stream()
                 .filter(fact -> gone.contains(fact.eventId()))
                 .toList());
-        tasks.forEach(task -> facts.update(task, Payment.isRepetition(members, task)));
+        tasks.forEach(task -> facts.update(task, members));
         facts.doubtTotals(tasks);
         // A move overwrites the order on a task, and then only the record knows which one the provider named.
         for (Fact recorded : record.facts()) {

@@ -164,7 +164,7 @@ public final class BookingPlanner {
                 facts.all().stream().anyMatch(fact -> !task.accounts().contains(fact.account()));
         var member = Member.of(task, task.event().id(), isShared);
         boolean isNew = members.putIfAbsent(task.id(), member) == null;
-        facts.update(task, Payment.isRepetition(members.values(), task));
+        facts.update(task, members.values());
         String key = task.booking().effectKey();
         if (isNew) {
             newTasks.add(task.id());

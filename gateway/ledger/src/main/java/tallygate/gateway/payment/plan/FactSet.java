@@ -2,6 +2,7 @@ package tallygate.gateway.payment.plan;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,8 +26,10 @@ import tallygate.gateway.ledger.Fact.Admission.State;
 import tallygate.gateway.ledger.OrderReference;
 import tallygate.gateway.ledger.Report;
 import tallygate.gateway.ledger.Subscriptions;
+import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
 /**
@@ -56,11 +59,11 @@ public final class FactSet {
     /**
      * Adds the task's fact, or updates whether it is held or rejected.
      *
-     * @param isRepetition the event came again after its first task had expired, which changes nothing
+     * @param members the payment's tasks, in the order of their booking
      */
-    public void update(PaymentTask task, boolean isRepetition) {
+    public void update(PaymentTask task, Collection<Payment.Member> members) {
         if (!task.info().event().isFollowUp()) {
-            updateEvent(task, isRepetition);
+            updateEvent(task, members);
         }
         forgedEvent(task)
                 .flatMap(this::find)
@@ -84,7 +87,7 @@ public final class FactSet {
                 : Optional.empty();
     }
 
-    private void updateEvent(PaymentTask task, boolean isRepetition) {
+    private void updateEvent(PaymentTask task, Collection<Payment.Member> members) {
         Fact known = facts.get(task.event().id());
         if (known == null) {
             Fact fact = withOwnKey(task.fact());
@@ -98,19 +101,21 @@ public final class FactSet {
         boolean isReleased = known.admission().state() == State.HELD
                 && task.progress().trigger() == PaymentTask.Trigger.RECHECK
                 && !task.isHeld();
-        // Except for a forgery, whether an event is held or rejected is decided on its main route.
-        if (!known.isVoided()
-                && (!isRepetition || isReleased)
-                && (!task.info().route().isOnAdditionalRoute() || (isReleased && isOfJoinedAccount(task)))) {
+        // Except for a forgery, whether an event is held or rejected is decided by its first task on the main route.
+        // An event of an account that has joined another account's payment may have none.
+        Optional<TaskId> deciding = members.stream()
+                .filter(member -> member.isOfMainRoute() && member.eventId().equals(known.eventId()))
+                .map(Payment.Member::task)
+                .findFirst();
+        boolean decides = task.info().route().isOnAdditionalRoute()
+                ? isReleased && deciding.isEmpty()
+                : isReleased
+                        || deciding.filter(first -> !first.equals(task.id())).isEmpty();
+        if (!known.isVoided() && decides) {
             Admission before = known.admission();
             fact = fact.with(new Admission(state(task, before.state()), before.carrierEvent()));
         }
         put(fact);
-    }
-
-    /** The main route of an account that has joined another account's payment may count as an additional one. */
-    private boolean isOfJoinedAccount(PaymentTask task) {
-        return stored.stream().anyMatch(fact -> !task.accounts().contains(fact.account()));
     }
 
     /** A refund that states no mode shares the fate of its payment, if that is a test which does not count. */
