@@ -15,7 +15,7 @@
     <!-- All remaining modules wait for this one, so its tests have both cores. -->
     <forkCount>2</forkCount>
     <mutation.skip>${nightly.skip}</mutation.skip>
-    <mutation.planners>*.payment.*Planner,*.hand.HandSettlement,*.check.PaymentRebuilder,*.check.ReportedCorrections</mutation.planners>
+    <mutation.planners>*.payment.*Planner,*.hand.HandSettlement,*.check.PaymentRebuilder,*.payment.LogRecord</mutation.planners>
     <mutation.planner-parts>*.plan.TaskScheduler,*.plan.FactSet,*.plan.RouteTasks,*.plan.TaskDraft</mutation.planner-parts>
     <mutation.classes>tallygate.gateway.ledger.*,${mutation.planners},${mutation.planner-parts}</mutation.classes>
     <mutation.targets>${mutation.classes}</mutation.targets>

@@ -382,6 +382,7 @@ public final class AdminModule {
                 this::configSummary,
                 routeStatus,
                 timeline,
+                stores.ledger(),
                 asking);
         routes.addAll(taskPages.routes());
         routes.addAll(new DeliveryActions(stores.admin(), operations, tasks, stores.discrepancies()).routes());

@@ -25,6 +25,8 @@ public class RealRig implements StoreRig, AutoCloseable {
             "ledger_entry",
             "hand_booking",
             "hand_question",
+            "payment_log",
+            "payment_check",
             "task_probe",
             "callback_conflict",
             "task_attempt",

@@ -339,7 +339,7 @@ class CorrectionFlowTest {
         assertThat(shop.open("correction-undelivered"))
                 .singleElement()
                 .asString()
-                .contains("EUR -45.00 on order A");
+                .contains("The shop should show: nothing on order A");
     }
 
     @Test

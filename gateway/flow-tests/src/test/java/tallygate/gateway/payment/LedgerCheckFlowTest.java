@@ -350,7 +350,7 @@ class LedgerCheckFlowTest {
                 Duration.ofSeconds(30),
                 System::nanoTime,
                 () -> {})) {
-            var store = new MySqlLedgerCheckStore(connection, MySqlDiscrepancyStore::open);
+            var store = new MySqlLedgerCheckStore(connection, MySqlDiscrepancyStore.WRITER);
             var day = new Period(paid.minus(Duration.ofHours(12)), paid.plus(Duration.ofHours(12)));
             int payments = 0;
             for (var next = Optional.of(VerifyCursor.start(gateway.now())); next.isPresent(); ) {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tallygate.gateway.mysql.payment.LedgerDifferences;
 import tallygate.gateway.stepped.SteppedGateway.CommandResult;
 
 /** {@code ledger verify} finds the corrections that versions before 0.11.0 did not report to a plugin's operator. */
@@ -71,8 +72,9 @@ class EarlierCorrectionsFlowTest {
                         + " biz_id");
     }
 
-    /** Leaves what those versions stored: no discrepancy, and no entry that is left to an operator. */
+    /** Leaves what those versions stored: no log, no discrepancy, and no entry that is left to an operator. */
     private void forgetReports() throws Exception {
+        LedgerDifferences.forgetLogs(gateway::execute);
         gateway.execute("UPDATE payment SET state = REPLACE(state, ',\"byHand\":true', '')");
         gateway.execute("DELETE FROM discrepancy");
     }

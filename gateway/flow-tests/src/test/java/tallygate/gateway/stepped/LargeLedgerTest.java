@@ -276,7 +276,7 @@ class LargeLedgerTest {
         gateway.execute("UPDATE payment SET state = 0x" + older + record);
 
         long before = rowsRead();
-        RebuildPreview preview = new MySqlLedgerCheckStore(connection, MySqlDiscrepancyStore::open)
+        RebuildPreview preview = new MySqlLedgerCheckStore(connection, MySqlDiscrepancyStore.WRITER)
                 .previewRebuild("shop:pi_Moved-A", "");
         long read = rowsRead() - before;
         // The other tests expect a ledger without corrections.

@@ -150,6 +150,10 @@ class StoredReleaseTest {
         holdsAndPausesCanBeEnded();
         incidentsAreResolvedAtTheirEnd();
         theBooksVerify();
+        assertThat(gateway.column("SELECT DISTINCT payment_key FROM payment_log"))
+                .as("the payments with a log")
+                .contains("shop:pi_mistyped")
+                .doesNotContain("shop:pi_plain");
     }
 
     private void everythingIsAsItWasLeft() {

@@ -34,6 +34,9 @@ public record Fact(
     /** With an event's id, the id of the fact that names the order on which its movement was booked by hand. */
     public static final String BY_HAND_PREFIX = "#by-hand:";
 
+    /** With a task's id, the id of the fact that names the order which an operator has assigned to it. */
+    public static final String ASSIGNMENT_PREFIX = "#assignment:";
+
     /** Where a fact comes from. The names are stored. */
     public enum Source {
         WEBHOOK,
@@ -135,6 +138,14 @@ public record Fact(
                 && report.map(Report::effect)
                         .filter(effect -> !effect.equals(DisputeRounds.firstRound(effect)))
                         .isEmpty();
+    }
+
+    /** Whether an operator has made it, or it is held, rejected or voided. */
+    public boolean isDecision() {
+        return admission.state() != Admission.State.ADMITTED
+                || source == Source.OPERATOR
+                || isAdjustment()
+                || eventId.startsWith(BY_HAND_PREFIX);
     }
 
     public boolean isVoided() {

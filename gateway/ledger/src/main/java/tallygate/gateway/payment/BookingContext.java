@@ -36,9 +36,10 @@ public interface BookingContext {
             Duration orderWait,
             Duration siblingWait,
             boolean isSaga,
-            boolean sendsOriginal) {
+            boolean sendsOriginal,
+            boolean hasSelect) {
         public static Route plain(String name) {
-            return new Route(name, List.of(), Duration.ZERO, Duration.ZERO, false, false);
+            return new Route(name, List.of(), Duration.ZERO, Duration.ZERO, false, false, false);
         }
 
         /** Whether {@code events} selects the entry as an event of the ledger's own. */

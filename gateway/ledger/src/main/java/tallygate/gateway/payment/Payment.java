@@ -2,6 +2,7 @@ package tallygate.gateway.payment;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -14,8 +15,19 @@ import tallygate.gateway.ledger.Movement;
 import tallygate.gateway.ledger.Subscriptions;
 import tallygate.gateway.task.TaskId;
 
-/** All that the ledger knows about one payment. It holds no personal data and outlives the payment's tasks. */
-public record Payment(List<Fact> facts, List<Entry> entries, List<Member> members, List<Carrier> carriers) {
+/**
+ * All that the ledger knows about one payment. It holds no personal data and outlives the payment's tasks.
+ *
+ * @param logLength the number of records in its log; 0 for an ordinary payment, which has none
+ */
+public record Payment(
+        List<Fact> facts,
+        List<Entry> entries,
+        List<Member> members,
+        List<Carrier> carriers,
+        List<Baseline> baselines,
+        int logLength) {
+
     public static final Payment EMPTY = new Payment(List.of(), List.of(), List.of(), List.of());
 
     /** The scope of an endpoint's main route. An additional route's is {@code @} and its name. */
@@ -30,7 +42,9 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
      * @param eventId empty for a task that the ledger created
      * @param account empty unless several accounts share the payment, which may each have had the event
      */
-    public record Member(TaskId task, String scope, String route, String eventId, String account) {
+    public record Member(
+            TaskId task, String scope, String route, String eventId, String account, DeliveryDecision decision) {
+
         /** @param isShared another account has events of the payment too */
         public static Member of(PaymentTask task, String eventId, boolean isShared) {
             return new Member(
@@ -38,7 +52,12 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
                     task.scope(),
                     task.event().route(),
                     eventId,
-                    isShared ? task.event().account() : "");
+                    isShared ? task.event().account() : "",
+                    DeliveryDecision.NONE);
+        }
+
+        public Member with(DeliveryDecision other) {
+            return new Member(task, scope, route, eventId, account, other);
         }
 
         /** Also true of an event that the main route does not select. */
@@ -58,6 +77,10 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
         public boolean reachesReceiver() {
             return task.isPresent() || isLeftToOperator;
         }
+    }
+
+    public Payment(List<Fact> facts, List<Entry> entries, List<Member> members, List<Carrier> carriers) {
+        this(facts, entries, members, carriers, List.of(), 0);
     }
 
     /** For reading only: without the other periods of a subscription than the one that has this id. */
@@ -108,7 +131,9 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
                 concat(facts, other.facts),
                 concat(entries, other.entries),
                 concat(members, other.members),
-                concat(carriers, other.carriers));
+                concat(carriers, other.carriers),
+                concat(baselines, other.baselines),
+                logLength);
     }
 
     /**
@@ -141,7 +166,42 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
                             new Carrier(carrier.scope(), reversal.key(), Optional.empty(), carrier.reachesReceiver())));
         }
         return new Payment(
-                facts.stream().map(own -> own.equals(old) ? fact : own).toList(), reversed, members, all);
+                facts.stream().map(own -> own.equals(old) ? fact : own).toList(),
+                reversed,
+                members,
+                all,
+                baselines,
+                logLength);
+    }
+
+    /** Replaces the baselines that have the route and effect of one of these. */
+    public Payment with(List<Baseline> newer) {
+        return LogRecord.of(new Payment(List.of(), List.of(), List.of(), List.of(), newer, 0))
+                .applyTo(this);
+    }
+
+    public Payment withLogLength(int length) {
+        return new Payment(facts, entries, members, carriers, baselines, length);
+    }
+
+    /** Records the decisions that are stored with these tasks. */
+    public Payment withDecisions(Map<TaskId, PaymentTask> tasks) {
+        List<Member> decided = members.stream()
+                .map(member -> tasks.containsKey(member.task())
+                        ? member.with(DeliveryDecision.of(tasks.get(member.task()), member.decision()))
+                        : member)
+                .toList();
+        return new Payment(facts, entries, decided, carriers, baselines, logLength);
+    }
+
+    /** Whether anyone has decided anything about it, or the ledger has corrected an entry. Such a payment has a log. */
+    public boolean isDecided() {
+        return logLength > 0
+                || !baselines.isEmpty()
+                || facts.stream().anyMatch(Fact::isDecision)
+                || entries.stream().anyMatch(Entry::isCorrection)
+                || members.stream().anyMatch(member -> member.decision() != DeliveryDecision.NONE)
+                || carriers.stream().anyMatch(carrier -> carrier.task().isEmpty());
     }
 
     /** What the provider has reported of it. */

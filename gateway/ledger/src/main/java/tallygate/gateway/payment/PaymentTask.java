@@ -61,6 +61,7 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
      *
      * @param version counts the changes by booking and operators; 0 for a new row
      * @param isUncertain some attempt was not refused for certain, so the receiver may have applied it
+     * @param isBatchUnsent it is known that no task has forwarded the request that its event shares with others
      */
     public record Progress(
             TaskStatus status,
@@ -70,6 +71,8 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
             int version,
             int attempts,
             boolean isUncertain,
+            boolean isBatchUnsent,
+            Optional<TaskState.StoredEnd> storedEnd,
             Duration age,
             Trigger trigger) {
         static final Progress NEW = new Progress(
@@ -80,12 +83,24 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
                 0,
                 0,
                 false,
+                false,
+                Optional.empty(),
                 Duration.ZERO,
                 Trigger.BOOKING_LANE);
 
         public Progress asOwnAttempt() {
             return new Progress(
-                    status, waitReason, suspicion, epoch, version, attempts, isUncertain, age, Trigger.OWN_ATTEMPT);
+                    status,
+                    waitReason,
+                    suspicion,
+                    epoch,
+                    version,
+                    attempts,
+                    isUncertain,
+                    isBatchUnsent,
+                    storedEnd,
+                    age,
+                    Trigger.OWN_ATTEMPT);
         }
     }
 
@@ -141,7 +156,7 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
         return booking.info();
     }
 
-    /** Booking reads no stored end reason, so a task that was cancelled or withdrawn counts as resolved here. */
+    /** A task that was cancelled or withdrawn counts as resolved here; {@link DeliveryDecision} tells them apart. */
     public TaskState state() {
         boolean isUnsentSibling = booking.carrier().isPresent() && progress.epoch() == 0;
         return TaskState.of(progress.status(), progress.waitReason(), info(), isUnsentSibling, Optional.empty());

@@ -19,6 +19,7 @@ import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.payment.Payment;
+import tallygate.gateway.payment.ProvidersOrders;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.selection.SelectionRules.Verdict;
 import tallygate.gateway.task.LeasedTask;
@@ -55,12 +56,32 @@ public final class PaymentSelection {
         try {
             Payment payment = payments.find(task.source(), task.payment());
             Map<String, Decision> stored = store.decisions(payment.taskIds());
-            return stored.getOrDefault(task.route(), Decision.NOT_SELECTED).isSelected()
-                    ? Optional.empty()
-                    : screen(task, payment, stored);
+            Optional<Outcome> withheld =
+                    stored.getOrDefault(task.route(), Decision.NOT_SELECTED).isSelected()
+                            ? Optional.empty()
+                            : screen(task, payment, stored);
+            if (withheld.isEmpty() && isMovedWebhook(task, payment)) {
+                store.bookAgain(task.lease(), task.route());
+                return Optional.of(LeasedHandler.ENDED_WITHOUT_CALL);
+            }
+            return withheld;
         } catch (StoreException | IllegalArgumentException e) {
             return Optional.of(new Outcome.Park(Sentence.of("outcome.select-unread", e), Duration.ZERO));
         }
+    }
+
+    /** Booking cancels such a webhook, and asks an operator to correct the shop, only once the route has selected it. */
+    private boolean isMovedWebhook(LeasedTask task, Payment payment) {
+        return payment.isDecided()
+                && task.payment().route().forwardsOriginal()
+                && Optional.ofNullable(routes.apply(task.endpoint(), task.route())
+                                .byRoute()
+                                .get(task.route()))
+                        .filter(SelectingRoutes.Selector::sendsOriginal)
+                        .isPresent()
+                && payment.factOf(task.lease().id().value())
+                        .filter(fact -> new ProvidersOrders(payment.facts()).isMoved(fact.eventId()))
+                        .isPresent();
     }
 
     private Optional<Outcome> screen(LeasedTask task, Payment payment, Map<String, Decision> stored) {

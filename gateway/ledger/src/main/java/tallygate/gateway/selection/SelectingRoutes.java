@@ -22,7 +22,7 @@ import tallygate.gateway.task.EffectKeys;
  * @param fed all routes of the endpoint, with or without {@code select}
  */
 public record SelectingRoutes(Map<String, Selector> byRoute, String main, Set<String> fed) {
-    public record Selector(SelectExpression expression, Duration waitMax) {}
+    public record Selector(SelectExpression expression, Duration waitMax, boolean sendsOriginal) {}
 
     /** @param route is included while it is configured, even if the endpoint no longer feeds it */
     public static SelectingRoutes of(GatewayConfig config, String endpoint, String route) {
@@ -50,6 +50,7 @@ public record SelectingRoutes(Map<String, Selector> byRoute, String main, Set<St
     }
 
     private static Optional<Selector> selector(RouteConfig route) {
-        return route.select().map(text -> new Selector(SelectExpression.compile(text), route.selectWait()));
+        return route.select()
+                .map(text -> new Selector(SelectExpression.compile(text), route.selectWait(), route.sendsOriginal()));
     }
 }

@@ -31,4 +31,7 @@ public interface SelectionStore {
      * @return false if the lease is lost or the route has selected the payment meanwhile
      */
     boolean ignore(Lease lease, String route, List<TaskId> payment);
+
+    /** Gives a leased webhook of an unchanged shop back to booking, unsent. Does nothing if the lease is lost. */
+    void bookAgain(Lease lease, String route);
 }

@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.ledger.EffectKey;
@@ -26,6 +24,7 @@ import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.Suspicion;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskState;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 import tallygate.gateway.task.routing.EventRouting;
@@ -47,6 +46,7 @@ public final class BookingFixture implements BookingContext {
         Duration delay = Duration.ZERO;
         int attempts;
         boolean isUncertain;
+        Optional<TaskState.StoredEnd> end = Optional.empty();
         boolean isBookedAfterAttempt;
         public Trigger trigger = Trigger.NONE;
         Optional<PaymentEvent> queried = Optional.empty();
@@ -69,6 +69,8 @@ public final class BookingFixture implements BookingContext {
                     0,
                     attempts,
                     isUncertain || status == TaskStatus.PROCESSING,
+                    false,
+                    end,
                     Duration.ZERO,
                     trigger);
             return PaymentTask.of(inserted.id(), inserted.event(), booking, progress, "", queried);
@@ -100,7 +102,7 @@ public final class BookingFixture implements BookingContext {
     public final Map<TaskId, Row> rows = new LinkedHashMap<>();
     final Map<String, Route> routes = new HashMap<>();
     public final HandFixture byHand = new HandFixture(this);
-    public final Set<TaskId> withdrawn = new HashSet<>();
+    public final List<LogRecord> log = new ArrayList<>();
     public final List<DiscrepancyFinding> findings = new ArrayList<>();
     public Payment payment = Payment.EMPTY;
 
@@ -120,7 +122,8 @@ public final class BookingFixture implements BookingContext {
 
     void configure(String route, String name, List<String> events, boolean isSaga, boolean sendsOriginal) {
         routes.put(
-                route, new Route(name, events, Duration.ofSeconds(60), Duration.ofSeconds(5), isSaga, sendsOriginal));
+                route,
+                new Route(name, events, Duration.ofSeconds(60), Duration.ofSeconds(5), isSaga, sendsOriginal, false));
     }
 
     NewTask newTask(EventRouting.Routed routed) {
@@ -195,7 +198,15 @@ public final class BookingFixture implements BookingContext {
     }
 
     private void store(BookingResult result) {
-        payment = result.payment();
+        if (result.payment().isDecided()) {
+            log.add(LogRecord.between(log.isEmpty() ? Payment.EMPTY : payment, result.payment()));
+        }
+        payment = result.payment().withLogLength(log.size());
+        if (!log.isEmpty()) {
+            assertThat(LogRecord.areSame(replay(), payment))
+                    .as("the log adds up to the payment")
+                    .isTrue();
+        }
         result.findings().forEach(byHand::open);
         findings.addAll(result.findings());
         result.changes().forEach(this::apply);
@@ -203,12 +214,21 @@ public final class BookingFixture implements BookingContext {
             Row row = insert("#" + ++followUps, followUp.task());
             if (followUp.purpose() == FollowUp.Purpose.UNDELIVERED) {
                 row.status = TaskStatus.COMPENSATED;
-                withdrawn.add(followUp.id());
+
+                row.end = Optional.of(TaskState.StoredEnd.WITHDRAWN);
             }
         }
         assertThat(rows.values().stream().map(row -> row.booking.effectKey()).filter(key -> !key.isEmpty()))
                 .as("the unique index of effect keys")
                 .doesNotHaveDuplicates();
+    }
+
+    public Payment replay() {
+        Payment replayed = Payment.EMPTY;
+        for (LogRecord record : log) {
+            replayed = record.applyTo(replayed);
+        }
+        return replayed.withLogLength(log.size());
     }
 
     private void apply(TaskChange change) {
@@ -219,7 +239,8 @@ public final class BookingFixture implements BookingContext {
         row.trigger = Trigger.NONE;
         row.isBookedAfterAttempt = false;
         if (change.action() == Action.CANCEL) {
-            withdrawn.add(change.task().id());
+
+            row.end = Optional.of(TaskState.StoredEnd.WITHDRAWN);
         }
         switch (change.action()) {
             case KEEP -> {}

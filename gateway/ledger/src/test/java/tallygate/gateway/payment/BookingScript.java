@@ -20,6 +20,7 @@ import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.Suspicion;
+import tallygate.gateway.task.TaskState;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 import tallygate.gateway.task.routing.EventRouting;
@@ -212,6 +213,7 @@ public final class BookingScript {
                 decide(row, TaskStatus.PENDING, WaitReason.NONE);
             }
             case "reject" -> {
+                row.end = Optional.of(TaskState.StoredEnd.REJECTED);
                 if (row.suspicion == Suspicion.SUSPECT) {
                     row.setInfo(row.info().booking().withAwaitsBooking(true));
                 }

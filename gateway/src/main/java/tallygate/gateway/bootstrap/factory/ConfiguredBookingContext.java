@@ -57,7 +57,8 @@ public final class ConfiguredBookingContext implements BookingContext {
                         route.orderWait(),
                         route.siblingWait(),
                         current.sagas().isStartedBy(route.handler()),
-                        route.sendsOriginal()));
+                        route.sendsOriginal(),
+                        route.select().isPresent()));
     }
 
     @Override

@@ -33,6 +33,8 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.operations.TimelineEntry;
+import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.payment.query.LoggedCorrection;
 import tallygate.gateway.privacy.Masking;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
@@ -59,6 +61,7 @@ public final class TaskPages {
     private final Supplier<ConfigSummary> config;
     private final RouteStatusReader routeStatus;
     private final OrderTimeline timeline;
+    private final LedgerStore ledger;
     private final OrderQueriesApi queries;
 
     public TaskPages(
@@ -71,6 +74,7 @@ public final class TaskPages {
             Supplier<ConfigSummary> config,
             RouteStatusReader routeStatus,
             OrderTimeline timeline,
+            LedgerStore ledger,
             OrderQueriesApi queries) {
         this.views = views;
         this.operations = operations;
@@ -81,6 +85,7 @@ public final class TaskPages {
         this.config = config;
         this.routeStatus = routeStatus;
         this.timeline = timeline;
+        this.ledger = ledger;
         this.queries = queries;
     }
 
@@ -143,7 +148,12 @@ public final class TaskPages {
                 order.summary().isEmpty() || !order.discrepancies().isEmpty()
                         ? queries.accountsToOffer(order.id())
                         : List.of();
-        return views.page(call, "order", Map.of("view", new OrderView(order, describe(tasks), isCorrected, askable)));
+        List<LoggedCorrection> corrections =
+                order.ledger().entries().isEmpty() ? List.of() : ledger.correctionsOf(order.id());
+        return views.page(
+                call,
+                "order",
+                Map.of("view", new OrderView(order, describe(tasks), corrections, isCorrected, askable)));
     }
 
     private AdminResponse delivery(AdminRequest call) {

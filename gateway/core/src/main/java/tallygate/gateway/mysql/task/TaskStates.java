@@ -1,15 +1,11 @@
 package tallygate.gateway.mysql.task;
 
 import java.sql.SQLException;
-import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import tallygate.callback.Cause;
 import tallygate.gateway.audit.Actor;
-import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
@@ -27,7 +23,7 @@ public final class TaskStates {
      * A {@link TaskState.StoredEnd}. For a task that a version before 0.11.0 has ended, its last audit entry tells. Such a
      * version leaves a stored reason when it reopens a task, but it starts a new epoch.
      */
-    static final String END_REASON =
+    public static final String END_REASON =
             """
             CASE WHEN t.status <> {task.compensated} THEN NULL
                  WHEN t.end_reason IS NOT NULL AND t.end_epoch = t.lease_epoch THEN t.end_reason
@@ -89,11 +85,6 @@ public final class TaskStates {
     private static final String IS_ANSWERED =
             "SELECT 1 FROM async_task t WHERE t.id = ? AND t.attempts <= " + UNAPPLIED_ATTEMPTS;
 
-    private static final MultiRowSql WITHDRAWN_AMONG = MultiRowSql.of(
-            "SELECT t.id FROM async_task t FORCE INDEX (PRIMARY) WHERE t.id IN ((…)) AND " + END_REASON
-                    + " = {end.withdrawn}",
-            "?");
-
     /** Leaves out an operator's retry of a failed task, which sends the same work again. */
     private static final String REOPENINGS = """
         SELECT actor = 'ledger' AS is_by_ledger
@@ -119,11 +110,6 @@ public final class TaskStates {
                 payment,
                 row.has("effect_of") && row.getInt("lease_epoch") == 0,
                 TaskState.StoredEnd.of(row.getInt("end_reason")));
-    }
-
-    /** Those of the tasks that booking has ended, so that no operator has said that their money is booked by hand. */
-    public static Set<TaskId> withdrawn(JdbcSession session, Collection<TaskId> tasks) throws SQLException {
-        return Set.copyOf(Batches.list(session, WITHDRAWN_AMONG, tasks, row -> new TaskId(row.getLong("id"))));
     }
 
     /** Whether each attempt of the task is known not to have been applied. */

@@ -85,6 +85,18 @@ class MigrationsTest {
     }
 
     @Test
+    void aSecondUpgradeForgetsTheLogThatGoingBackHasLeft() throws SQLException {
+        migrate(DATABASE);
+        execute(
+                "INSERT INTO payment_log VALUES ('shop:pi_1', 1, UTC_TIMESTAMP(3), '{}')",
+                "DELETE FROM tallygate_schema WHERE version = '81'");
+
+        migrate(DATABASE);
+
+        assertThat(query(DATABASE, "SELECT payment_key FROM payment_log")).isEmpty();
+    }
+
+    @Test
     void reportsANameClashBeforeCreatingAnything() throws SQLException {
         execute("CREATE TABLE approval (id INT PRIMARY KEY)");
 

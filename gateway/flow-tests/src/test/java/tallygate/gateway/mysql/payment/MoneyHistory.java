@@ -71,7 +71,9 @@ record MoneyHistory(SimulatedPayment payment, SimulatedRoutes routes, List<Step>
         /** One request brings two or three new events. */
         SEND_BATCH(0),
         /** An operator mistypes a route's {@code select}, or corrects it. */
-        CHANGE_SELECT(0);
+        CHANGE_SELECT(0),
+        /** The payment loses what version 0.12.0 did not store, and the check begins its log again. */
+        UPGRADE(0);
 
         private final int weight;
 
@@ -174,6 +176,8 @@ record MoneyHistory(SimulatedPayment payment, SimulatedRoutes routes, List<Step>
             Act act = step.act();
             if (act == Act.ROLL_BACK) {
                 act = Act.CHANGE_SELECT;
+            } else if (act == Act.ENTER_HISTORY) {
+                act = Act.UPGRADE;
             } else if (sends && hasSecondAccount && random.nextInt(3) == 0) {
                 act = Act.SEND_ELSEWHERE;
             } else if (sends && hasBatches && random.nextInt(3) == 0) {

@@ -132,9 +132,9 @@ class MoneySimulationTest {
     @Tag("slow")
     @ValueSource(
             longs = {431, 7_300_167, 7_300_933, 7_300_056, 7_300_717, 8_672_107, 96_110_092, 97_121_406, 731_860_014})
-    void aRebuildIsRefusedWhereItCouldBeWrong(long seed) throws SQLException {
+    void theLogRebuildsWhatTheTasksLeaveInDoubt(long seed) throws SQLException {
         playSeeds(seed, 1);
-        assertThat(refusedRebuilds).isOne();
+        assertThat(refusedRebuilds).isZero();
     }
 
     @ParameterizedTest
@@ -162,22 +162,6 @@ class MoneySimulationTest {
             String steps = oneRouteHasIt + ", VOID, REBUILD 3";
             soDoTheseHistories(steps, SimulatedPayment.CHECKOUT, route, true, steps);
         }
-    }
-
-    /** The move comes before any entry, so no discrepancy has told an operator that the plugin uses another order. */
-    @Test
-    @Tag("slow")
-    void aRebuildIsRefusedIfOnlyTheLostRecordKnewThePluginsOrder() throws SQLException {
-        String steps = "SEND 101459, ASSIGN 46468, SEND 840693, REBUILD 149709";
-        try (Connection connection = rig.database().connect();
-                Statement sql = connection.createStatement()) {
-            assertThat(failure(
-                            sql,
-                            MoneyHistory.of(
-                                    SimulatedPayment.FAILED_CAPTURE, SimulatedRoutes.Kind.PLUGIN, false, steps)))
-                    .isEmpty();
-        }
-        assertThat(refusedRebuilds).isOne();
     }
 
     /** The event has no entry to reverse, because it is held on the main route until an operator voids it. */
@@ -230,6 +214,8 @@ class MoneySimulationTest {
     @CsvSource(delimiter = '|', textBlock = """
         a declined correction is not left to an operator | RUNNING_TOTALS | NARROW | MAIN | SEND_BATCH 122146, BOOK_DUE, VOID 86572, BOOK_DUE, CLAIM 556997, ASSIGN 27522
         nor is one for a route that was removed since | RUNNING_TOTALS | SAGA | ADDITIONAL_MISTYPED | SEND 105491, DELIVER_ALL, SEND 994373, TOGGLE_ADDITIONAL_ROUTE, ASSIGN 434630
+        a move comes before the route has decided | CHECKOUT | PLUGIN | MAIN | FORGE, ASSIGN 254930
+        a void is undone in a shop that has declined the payment | CHECKOUT | BESIDE_PLUGIN | ADDITIONAL_MISTYPED | SEND_HELD 476550, SEND 647824, VOID 790665, DELIVER_ALL, VOID 935601, UNDO_VOID 49969
         a renamed route selects what it had declined | RUNNING_TOTALS | PLUGIN | MAIN_MISTYPED | SEND_BATCH 53175, RENAME_ROUTE
         a declined webhook outlasts the provider's correction | CHECKOUT | PLUGIN | MAIN_MISTYPED | SEND_BATCH 883543, CLAIM 167196, SEND_BATCH 1016792, CLAIM 237235, SEND 433328
         a declined webhook is selected after a move | FAILED_CAPTURE | BESIDE_PLUGIN | ADDITIONAL | SEND 307505, ASSIGN 818405, DELIVER_ALL 543149
@@ -255,6 +241,8 @@ class MoneySimulationTest {
         earlier totals are being forwarded when the provider names its order | RUNNING_TOTALS | BESIDE_PLUGIN | true | SEND_UNBOOKED 230798, ASSIGN 433600, BOOK_QUEUE 1, BOOK_DUE, SEND_UNBOOKED 566785, SEND 117678, SEND 1041578, FOLLOW_ADVICE
         a shop is corrected while a batch with the voided event is on its way | SUBSCRIPTION | PLUGIN | true | SEND_BATCH 129370, VOID 682000, CLAIM 532965, BOOK_DUE, FOLLOW_ADVICE
         an additional route releases an event of a payment that two accounts share | RUNNING_TOTALS | HTTP | true | SEND_HELD 937531, SEND_ELSEWHERE 251519, RELEASE 427420, DELIVER_ALL
+        only the lost record and the log know the plugin's order | FAILED_CAPTURE | PLUGIN | false | SEND 101459, ASSIGN 46468, SEND 840693, REBUILD 149709
+        an event is held at one account and resolved at the other | RUNNING_TOTALS | HTTP | true | SEND_HELD 348787, SEND_ELSEWHERE 121345, RESOLVE 175372, BOOK_DUE
         a lost record of two accounts is rebuilt as one | TWO_STAGES | PLUGIN | false | SEND 830986, SEND_ELSEWHERE 896485, SEND_UNBOOKED 559304, SEND 764489, REBUILD 203337
         a route is renamed while the second account's copy is queued | PARTIAL_CAPTURE | PLUGIN | false | SEND_ELSEWHERE 817251, EXPIRE 162898, SEND 82932, SEND_ELSEWHERE 493875, RENAME_ROUTE 450386
         the same for a saga | RUNNING_TOTALS | SAGA | true | SEND_HELD 1047301, SEND_ELSEWHERE 11811, EXPIRE 997764, SEND_UNBOOKED 328436, SEND 1014478, SEND_ELSEWHERE 772638, RENAME_ROUTE 452626

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -97,6 +98,7 @@ final class MoneyWorld {
             EnumSet.of(SimulatedRoutes.Kind.HTTP, SimulatedRoutes.Kind.BESIDE_PLUGIN);
 
     private static final Pattern ENTRY_KEY = Pattern.compile("\\((" + ACCOUNT + "2?:[^)]+)\\)");
+    private static final Pattern STATED = Pattern.compile("(?:EUR (\\S+)|nothing) on order (\\S*) " + ENTRY_KEY);
     private static final Pattern BATCH_SENDER = Pattern.compile("Once delivery (\\d+) has ended");
     private static final String OLDER_RECORD = "DELETE FROM payment; INSERT INTO payment SELECT * FROM dumped_payment";
     private static final String OLDER_ROWS =
@@ -196,7 +198,9 @@ final class MoneyWorld {
                 "payment_selection",
                 "batch_delivery",
                 "hand_booking",
-                "hand_question")) {
+                "hand_question",
+                "payment_log",
+                "payment_check")) {
             execute("DELETE FROM " + table);
         }
         execute("UPDATE ledger_history SET last_task_id = 0, is_complete = TRUE");
@@ -319,6 +323,7 @@ final class MoneyWorld {
                 send(SECOND_ACCOUNT, List.of(pickEvent(choice)), false) + done(() -> bookQueueSometimes(choice));
             case SEND_BATCH -> sendBatch(choice) + done(() -> bookQueueSometimes(choice));
             case CHANGE_SELECT -> changeSelect();
+            case UPGRADE -> done(this::upgrade);
         };
     }
 
@@ -548,14 +553,15 @@ final class MoneyWorld {
         }
     }
 
-    /** Expired tasks take with them what only they knew, such as a void, so the payment must still have all of them. */
+    /** Without a log, expired tasks take with them what only they knew, such as the order that an event named. */
     private String rebuild(String damage) {
         enterHistory();
         deliverAll();
         for (int round = 0; round < 5 && !due().isEmpty(); round++) {
             deliverAll();
         }
-        if (hasExpired || ledger().isEmpty()) {
+        boolean hasLog = number("SELECT COUNT(*) FROM payment WHERE state NOT LIKE '%\"log\"%'") == 0;
+        if ((hasExpired && !hasLog) || ledger().isEmpty()) {
             return "";
         }
         Map<String, Long> before = orders(ledger(), _ -> true);
@@ -564,6 +570,13 @@ final class MoneyWorld {
         Stream.of(damage.split("; ")).forEach(this::execute);
         if (payments.stream()
                 .anyMatch(key -> check.previewRebuild(key, "").refusal().isPresent())) {
+            assertThat(hasLog)
+                    .as(
+                            "a rebuild is refused although the log is intact: %s",
+                            payments.stream()
+                                    .map(key -> check.previewRebuild(key, "").refusal())
+                                    .toList())
+                    .isFalse();
             // The operator restores the tables from a backup instead.
             Stream.of((OLDER_RECORD + "; " + OLDER_ROWS)
                             .replace("dumped", "intact")
@@ -573,23 +586,27 @@ final class MoneyWorld {
             return "refused after " + damage;
         }
         payments.forEach(key -> approvals.request(new OperatorAction.RebuildPayment(key, ""), OPERATOR, "damaged"));
-        // A typed reference or a renewal can have made the payment part of a record from which no stored task leads
-        // back to it.
-        if ((bookkeeper.hasBooked() || payment == SimulatedPayment.SUBSCRIPTION)
-                && !payments.contains(PAYMENT)
-                && check.check(PAYMENT, order).isPresent()) {
-            approvals.request(new OperatorAction.RebuildPayment(PAYMENT, order), OPERATOR, "still differs");
-        }
-        // No index leads from a subscription to a renewal without an order, so the check names that itself.
-        if (payment == SimulatedPayment.SUBSCRIPTION && check.check(RENEWAL, "").isPresent()) {
-            approvals.request(new OperatorAction.RebuildPayment(RENEWAL, ""), OPERATOR, "still differs");
-        }
         bookDue();
         assertThat(orders(ledger(), _ -> true))
                 .as("the ledger after: %s", damage)
                 .isEqualTo(before);
         wasRebuilt = true;
         return damage;
+    }
+
+    /** That version entered and reversed an event that was voided before it had an entry, which cannot be imitated. */
+    private void upgrade() {
+        if (column("SELECT state FROM payment WHERE state IS NOT NULL").stream()
+                .map(state -> PaymentCodec.decode(state.getBytes(StandardCharsets.UTF_8)))
+                .flatMap(stored -> stored.baselines().stream())
+                .allMatch(baseline -> baseline.entries() > 0)) {
+            try {
+                LedgerDifferences.forgetLogs(sql::execute);
+            } catch (SQLException e) {
+                throw new IllegalStateException(e);
+            }
+            dump();
+        }
     }
 
     private void omitCorrections() {
@@ -608,6 +625,7 @@ final class MoneyWorld {
         execute("UPDATE payment SET state = 0x" + HexFormat.of().formatHex(PaymentCodec.encode(without))
                 + " WHERE state IS NOT NULL");
         execute("DELETE FROM ledger_entry WHERE corrects IS NOT NULL");
+        execute("DELETE FROM payment_log");
         execute("DELETE FROM async_task WHERE event_id LIKE 'ledger:%'");
         RebuildPreview preview = check.previewRebuild(PAYMENT, "");
         assertThat(preview.netBefore() + " to " + preview.netAfter()).isEqualTo("73.00 EUR to 50.00 EUR");
@@ -883,7 +901,7 @@ final class MoneyWorld {
         return String.join("\n", followed);
     }
 
-    /** Touches only the movements that the discrepancy names, and other orders only if it says so. */
+    /** Touches only the movements that the discrepancy names, and gives them the amounts that it states. */
     private void follow(DiscrepancyFinding advice, SimulatedPlugin plugin) {
         List<LedgerRow> ledger = ledger();
         if (BATCH_SENDER.matcher(advice.detail()).find()) {
@@ -905,22 +923,19 @@ final class MoneyWorld {
                     .forEach(key -> plugin.copyFamily(EffectKey.parse(EffectKeys.effect(key.group(1))), ledger));
             return;
         }
-        for (LedgerRow named : namedEntries(advice, ledger).toList()) {
-            if (advice.detail().contains("agree with")) {
-                String movement = plugin.movement(key(named));
-                String shopOrder = SimulatedPlugin.shopOrder(key(named), named.order());
-                Predicate<EffectKey> isOfMovement =
-                        effect -> plugin.movement(effect).equals(movement);
-                Map<String, Long> page = pluginOrders(ledger, isOfMovement);
-                if (advice.detail().contains("on whichever order")) {
-                    plugin.setEverywhere(movement, page);
-                } else {
-                    plugin.set(movement, shopOrder, page.getOrDefault(shopOrder, 0L));
-                }
-            } else {
-                plugin.bookByHand(key(named), named.order(), named.amount().minor());
-            }
-        }
+        Map<String, Map<String, Long>> stated = new HashMap<>();
+        STATED.matcher(advice.detail()).results().forEach(line -> {
+            EffectKey effect = EffectKey.parse(EffectKeys.effect(line.group(3)));
+            stated.computeIfAbsent(plugin.movement(effect), _ -> new HashMap<>())
+                    .merge(
+                            SimulatedPlugin.shopOrder(effect, line.group(2)),
+                            line.group(1) == null
+                                    ? 0
+                                    : Long.parseLong(line.group(1).replace(".", "")),
+                            Long::sum);
+        });
+        assertThat(stated).as(advice.detail()).isNotEmpty();
+        stated.forEach(plugin::setEverywhere);
     }
 
     private void bookWhatDiscrepanciesName() {
@@ -933,8 +948,7 @@ final class MoneyWorld {
             assertThat(finding.kind()).as(finding.detail()).isIn(LedgerFindings.UNDELIVERED, LedgerFindings.UNBOOKED);
             if (finding.kind().equals(LedgerFindings.UNDELIVERED)) {
                 boolean isAdditional = finding.reference().startsWith(ADDITIONAL);
-                assertThat(wasRebuilt
-                                || (isAdditional ? wasAdditionalRemoved : !TAKE_CORRECTIONS.contains(routes.main())))
+                assertThat(isAdditional ? wasAdditionalRemoved : !TAKE_CORRECTIONS.contains(routes.main()))
                         .as("the route could have taken this: %s", finding.detail())
                         .isTrue();
                 namedEntries(finding, ledger)
@@ -950,8 +964,7 @@ final class MoneyWorld {
     // The judges
 
     private void checkStep() {
-        // A rebuilt record may not know that a plugin's correction is reported, so the check names that discrepancy
-        // again. It also names an adjustment's while that is open, but must not be the one to open it.
+        // The check names an adjustment's discrepancy while that is open, but must not be the one to open it.
         long reported = bookkeeper.hasBooked() ? number("SELECT COUNT(*) FROM discrepancy") : -1;
         assertThat(Stream.of(PAYMENT, SECOND_ACCOUNT + ":pay_1", RENEWAL)
                         .filter(key -> key.equals(PAYMENT)
@@ -961,7 +974,7 @@ final class MoneyWorld {
                         .flatMap(key -> check.check(key, order).stream())
                         .flatMap(difference -> difference.details().stream())
                         .filter(detail -> !(detail.key().equals(Difference.SHOP_DIFFERS)
-                                && (wasRebuilt || reported == number("SELECT COUNT(*) FROM discrepancy"))))
+                                && reported == number("SELECT COUNT(*) FROM discrepancy")))
                         .map(Sentence::english))
                 .isEmpty();
         String fed = "'" + routes.mainName() + "', '" + (routes.hasAdditional() ? ADDITIONAL : "") + "'";

@@ -75,7 +75,8 @@ final class Init {
     }
 
     String originalRoute() throws IOException {
-        String original = run("original.yaml", "--provider=alipay", "--set=merchant-id=none", "--format=original");
+        String original = run(
+                "original.yaml", "--provider=alipay", "--set=merchant-id=none", "--format=original", "--alerts=none");
         return between(original, "\nroutes:\n  alipay:\n", "\nstatements:");
     }
 

@@ -130,7 +130,7 @@ public class LedgerStores extends CoreStores {
     }
 
     public LedgerCheckStore ledgerCheck() {
-        return new MySqlLedgerCheckStore(pool, MySqlDiscrepancyStore::open);
+        return new MySqlLedgerCheckStore(pool, MySqlDiscrepancyStore.WRITER);
     }
 
     public StuckEntryStore stuckEntries() {

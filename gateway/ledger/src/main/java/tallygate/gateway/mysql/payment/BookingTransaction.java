@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
@@ -95,7 +96,8 @@ final class BookingTransaction {
         final List<PaymentTask> tasks = new ArrayList<>();
     }
 
-    private record Planned(Group group, Payment before, BookingPlanner planner) {}
+    /** @param parts the stored payments that the group joins, by key */
+    private record Planned(Group group, SequencedMap<String, Payment> parts, Payment before, BookingPlanner planner) {}
 
     private final JdbcSession session;
     private final BookingContext context;
@@ -195,11 +197,10 @@ final class BookingTransaction {
         List<Planned> incomplete = new ArrayList<>();
         for (Group group : groups) {
             isolated(group, () -> {
-                Payment before = stored(group);
-                var planned = new Planned(group, before, planner(before, group.tasks));
-                boolean joinsPayments =
-                        group.keys.stream().filter(payments::exists).count() > 1;
-                if (readsAllTasks || joinsPayments || planned.planner().needsAllTasks()) {
+                SequencedMap<String, Payment> parts = stored(group);
+                Payment before = parts.values().stream().reduce(Payment::merge).orElse(Payment.EMPTY);
+                var planned = new Planned(group, parts, before, planner(before, group.tasks));
+                if (readsAllTasks || parts.size() > 1 || planned.planner().needsAllTasks()) {
                     incomplete.add(planned);
                 } else {
                     accept(planned);
@@ -277,12 +278,10 @@ final class BookingTransaction {
         return groups;
     }
 
-    private Payment stored(Group group) {
-        return group.keys.stream()
-                .filter(payments::exists)
-                .map(payments::payment)
-                .reduce(Payment::merge)
-                .orElse(Payment.EMPTY);
+    private SequencedMap<String, Payment> stored(Group group) {
+        SequencedMap<String, Payment> parts = new LinkedHashMap<>();
+        group.keys.stream().filter(payments::exists).forEach(key -> parts.put(key, payments.payment(key)));
+        return parts;
     }
 
     private BookingPlanner planner(Payment before, List<PaymentTask> own) {
@@ -302,7 +301,10 @@ final class BookingTransaction {
         }
         for (Planned planned : incomplete) {
             Group group = planned.group();
-            isolated(group, () -> accept(new Planned(group, planned.before(), planner(planned.before(), group.tasks))));
+            isolated(
+                    group,
+                    () -> accept(new Planned(
+                            group, planned.parts(), planned.before(), planner(planned.before(), group.tasks))));
         }
     }
 
@@ -316,7 +318,7 @@ final class BookingTransaction {
                 payments.intact(root).ifPresent(before -> {
                     Payment after = before.withAdjustments(adjustments);
                     if (!after.equals(before)) {
-                        payments.put(root, after);
+                        payments.put(root, before, after);
                         entries.add(
                                 before,
                                 after,
@@ -358,8 +360,10 @@ final class BookingTransaction {
                 .filter(payments::exists)
                 .findFirst()
                 .orElse(group.keys.iterator().next());
-        if (group.keys.size() > 1 || !result.payment().equals(planned.before())) {
-            payments.put(root, result.payment());
+        if (group.keys.size() > 1
+                || result.payment().isDecided()
+                || !result.payment().equals(planned.before())) {
+            payments.put(root, planned.parts(), result.payment());
         }
         for (String key : group.keys) {
             if (!key.equals(root)) {
@@ -447,7 +451,10 @@ final class BookingTransaction {
                                 finding.source(),
                                 finding.reference(),
                                 finding.kind(),
-                                Sentence.of("outcome.note.agree"));
+                                Sentence.of(
+                                        finding.kind().equals(LedgerFindings.UNDELIVERED)
+                                                ? "outcome.note.replaced"
+                                                : "outcome.note.agree"));
             }
         }
     }

@@ -15,7 +15,7 @@ import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.payment.Correction;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
-import tallygate.gateway.payment.plan.PluginRule;
+import tallygate.gateway.payment.ProvidersOrders;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
@@ -117,15 +117,15 @@ public final class Corrections {
     }
 
     /**
-     * Whether the task forwards a webhook that {@link PluginRule} keeps from its shop, also because of a correction that
+     * Whether the task forwards a webhook that {@link ProvidersOrders} keeps from its shop, also because of a correction that
      * is not booked yet. Takes no lock on the payment: a later correction cancels the task.
      */
     public static boolean isOutdatedWebhook(JdbcSession session, TaskId id) throws SQLException {
         for (PaymentTask task : PaymentTaskRows.withoutPayloads(session).read(List.of(id))) {
             if (task.info().route().forwardsOriginal() && !task.info().booking().isFromEarlierVersion()) {
                 return BookingTransaction.tryDryRun(session, false, task)
-                        .filter(payment ->
-                                new PluginRule(payment).isOutdated(task.event().id()))
+                        .filter(payment -> new ProvidersOrders(payment.facts())
+                                .isOutdated(task.event().id()))
                         .isPresent();
             }
         }

@@ -4,28 +4,27 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.HandBooking;
-import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import tallygate.gateway.mysql.task.TaskStates;
+import tallygate.gateway.payment.LogRecord;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentIds;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.check.PaymentCheck;
 import tallygate.gateway.payment.check.PaymentRebuilder;
-import tallygate.gateway.payment.check.ReportedCorrections;
-import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.payment.query.RebuildPreview;
 import tallygate.gateway.payment.query.StoredEntry;
 import tallygate.gateway.runtime.StoreException;
@@ -45,14 +44,15 @@ public final class LedgerRebuild {
          WHERE order_id IN (?, (SELECT biz_id FROM async_task WHERE id = ?)) AND task_id = ? AND (payment_id <> ? OR account <> ?)
         """;
 
-    private static final MultiRowSql DISCREPANCIES = MultiRowSql.of(
-            "SELECT reference FROM discrepancy FORCE INDEX (uk_finding) WHERE source = ? AND kind = ? AND task_id IN"
-                    + " ((…))",
-            "?");
-
     private final JdbcSession session;
     private final LockedLedger ledger;
     private final PaymentRows records;
+    private final PaymentLog log;
+
+    /** By key, what each of its logs adds up to. That of the payment's own key comes first. */
+    private final SequencedMap<String, Payment> logs = new LinkedHashMap<>();
+
+    private Optional<PaymentLog.Gap> gap = Optional.empty();
     /** Damage can have split the payment over several records. */
     private final Set<String> keys = new LinkedHashSet<>();
 
@@ -68,14 +68,15 @@ public final class LedgerRebuild {
         this.session = session;
         this.ledger = new LockedLedger(session, key, order);
         this.records = new PaymentRows(session, true);
+        this.log = new PaymentLog(session);
         Payment record = findTasks();
         // A typed reference or a subscription can join two payments that no index leads from one to the other.
         if (record.facts().isEmpty()) {
             keys.addAll(records.searchPointers(ledger.key()));
             record = findTasks();
         }
-        List<StoredEntry> rows = ledger.rowsToRebuild(record, tasks.values());
-        if (record.facts().isEmpty() && tasks.isEmpty() && rows.isEmpty()) {
+        List<StoredEntry> rows = ledger.rowsToRebuild(record.merge(logged()), tasks.values());
+        if (record.facts().isEmpty() && logs.isEmpty() && gap.isEmpty() && tasks.isEmpty() && rows.isEmpty()) {
             throw new StoreException(StoreException.Kind.REFUSED, "no task or entry belongs to payment " + key);
         }
         this.preview = plan(record, rows);
@@ -89,23 +90,25 @@ public final class LedgerRebuild {
         PaymentTaskRows taskRows = PaymentTaskRows.withoutPayloads(session);
         keys.add(ledger.key());
         Payment record = Payment.EMPTY;
-        for (int before = -1; tasks.size() > before; ) {
-            before = tasks.size();
+        for (int before = -1; tasks.size() + keys.size() > before; ) {
+            before = tasks.size() + keys.size();
             records.load(keys);
             record = keys.stream()
                     .map(records::root)
                     .distinct()
                     .map(this::readable)
                     .reduce(Payment.EMPTY, Payment::merge);
-            Set<TaskId> candidates = ledger.candidates(record, tasks.values());
-            candidates.addAll(record.taskIds());
+            readLogs();
+            Payment known = record.merge(logged());
+            Set<TaskId> candidates = ledger.candidates(known, tasks.values());
+            candidates.addAll(known.taskIds());
             candidates.addAll(LedgerHistory.allRelated(session, tasks.values()));
             for (String key : keys) {
                 candidates.addAll(LedgerHistory.allNaming(session, EffectKeys.scope(key), EffectKeys.effect(key)));
             }
             candidates.removeAll(tasks.keySet());
             for (PaymentTask task : taskRows.read(candidates)) {
-                if (record.taskIds().contains(task.id())
+                if (known.taskIds().contains(task.id())
                         || !Collections.disjoint(keys, PaymentRows.keys(task))
                         || correctsOwnEffect(task)
                         || hasJoined(task)) {
@@ -115,6 +118,34 @@ public final class LedgerRebuild {
             }
         }
         return record;
+    }
+
+    private void readLogs() throws SQLException {
+        List<String> roots = keys.stream().map(records::root).distinct().toList();
+        log.load(Stream.concat(keys.stream(), roots.stream()).toList());
+        Set<String> wanted = new LinkedHashSet<>(List.of(ledger.key()));
+        wanted.addAll(log.unmerged());
+        roots.stream()
+                .filter(root -> readable(root).logLength() > log.length(root))
+                .forEach(wanted::add);
+        logs.clear();
+        for (String key : wanted) {
+            try {
+                Payment replayed = log.replay(
+                        key, records.holdsPayment(key) ? readable(key).logLength() : 0);
+                if (replayed.logLength() > 0) {
+                    logs.put(key, replayed);
+                    keys.add(key);
+                }
+            } catch (PaymentLog.Gap e) {
+                gap = Optional.of(e);
+            }
+        }
+    }
+
+    private Payment logged() {
+        return logs.values().stream()
+                .reduce(Payment.EMPTY, (all, one) -> LogRecord.of(one).applyTo(all));
     }
 
     /** Another account's keys for the payment point to its row, or are lost with it. */
@@ -161,6 +192,7 @@ public final class LedgerRebuild {
         for (StoredEntry row : rows) {
             // A row that was copied under an id of which nothing else is known is no payment.
             if (!tasks.isEmpty()
+                    || !logs.isEmpty()
                     || records.exists(ledger.key())
                     || row.task() == 0
                     || !session.prepare(
@@ -175,15 +207,12 @@ public final class LedgerRebuild {
             }
         }
         try {
+            if (gap.isPresent()) {
+                throw new PaymentRebuilder.Refusal("rebuild.log-gap", gap.get().seq, gap.get().payment);
+            }
             payment = new PaymentRebuilder(
-                            record,
-                            own,
-                            List.copyOf(tasks.values()),
-                            TaskStates.withdrawn(session, tasks.keySet()),
-                            PaymentTaskRows.expiredThrough(session))
+                            logged(), record, own, List.copyOf(tasks.values()), PaymentTaskRows.expiredThrough(session))
                     .rebuild();
-            PaymentRebuilder.requireOrders(payment, new HandBookings(session).near(List.of(payment)));
-            payment = ReportedCorrections.restore(payment, tasks.values(), undelivered());
             List<StoredEntry> after = StoredEntry.of(payment);
             List<Entry> due = payment.dueEntries().stream()
                     .filter(entry -> after.stream().noneMatch(row -> row.key().equals(entry.key())))
@@ -192,16 +221,6 @@ public final class LedgerRebuild {
         } catch (PaymentRebuilder.Refusal e) {
             return new RebuildPreview(ledger.key(), rows, rows, List.of(), Optional.ofNullable(e.getMessage()));
         }
-    }
-
-    private List<String> undelivered() throws SQLException {
-        return Batches.list(
-                session,
-                DISCREPANCIES,
-                tasks.keySet().stream().map(TaskId::value).toList(),
-                row -> row.text("reference"),
-                IdColumns.column(EffectKeys.scope(ledger.key())),
-                LedgerFindings.UNDELIVERED);
     }
 
     public RebuildPreview preview() {
@@ -258,7 +277,7 @@ public final class LedgerRebuild {
         named.stream().filter(key -> !records.holdsPayment(records.root(key))).forEach(others::add);
         others.remove(ledger.key());
         others.forEach(key -> records.point(key, ledger.key()));
-        records.put(ledger.key(), payment);
+        records.put(ledger.key(), logs, payment);
         records.write();
     }
 }

@@ -26,7 +26,7 @@ import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.check.PaymentCheck;
-import tallygate.gateway.payment.check.UnreportedCorrections;
+import tallygate.gateway.payment.check.ShopCheck;
 import tallygate.gateway.payment.query.LedgerStore.Cursor;
 import tallygate.gateway.payment.query.Period;
 import tallygate.gateway.payment.query.StoredEntry;
@@ -34,6 +34,7 @@ import tallygate.gateway.payment.query.VerifyCursor;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
+import tallygate.gateway.task.TaskState;
 
 /**
  * Screens one page of payments, rows or tasks with a few plain reads. It takes no lock, so a suspect may add up after
@@ -57,6 +58,9 @@ final class LedgerScreen {
     /** Leaves a payment ten seconds for its other events, so that it is checked once. */
     private static final String SETTLED = "SELECT UTC_TIMESTAMP(3) - INTERVAL 10 SECOND AS settled";
 
+    /** A held task goes on only after a booking. A failed one can still get a late result. */
+    private static final Set<TaskState> UNDER_WAY = Set.of(TaskState.PENDING, TaskState.PROCESSING, TaskState.FAILED);
+
     private final JdbcSession session;
     private final PaymentRows stored;
     private final Period period;
@@ -70,6 +74,13 @@ final class LedgerScreen {
     /** The intact payments of the period, by key. */
     final Map<String, Payment> records = new LinkedHashMap<>();
 
+    /** The keys of the payments with a delivery that may end without a booking. Only {@link #due} sets them. */
+    final Set<String> underWay = new HashSet<>();
+
+    /** Whether to look for the log of a payment whose record says that it has none. */
+    private boolean readsAllLogs = true;
+
+    private Map<TaskId, PaymentTask> screened = Map.of();
     private int unreadable;
 
     int payments;
@@ -99,7 +110,22 @@ final class LedgerScreen {
         return this;
     }
 
+    /** Screens the payments with these keys. */
+    LedgerScreen due(List<String> keys) throws SQLException {
+        stored.load(keys);
+        check(keys);
+        for (String key : keys) {
+            if (records.getOrDefault(key, Payment.EMPTY).taskIds().stream()
+                    .map(screened::get)
+                    .anyMatch(task -> task != null && UNDER_WAY.contains(task.state()))) {
+                underWay.add(key);
+            }
+        }
+        return this;
+    }
+
     LedgerScreen changed() throws SQLException {
+        readsAllLogs = false;
         return check(traceTasks(TaskIds.firstOf(session.prepare(SETTLED).one(row -> row.instant("settled")))));
     }
 
@@ -190,8 +216,16 @@ final class LedgerScreen {
         Set<StoredEntry> rows = EntryRows.byKey(session, wanted);
         PaymentCheck.Tasks tasks = PaymentTaskRows.forCheck(session, listed);
         Set<HandBooking> bookings = new HandBookings(session).ofAdjustments(records.values());
+        var log = new PaymentLog(session);
+        log.load(records.entrySet().stream()
+                .filter(one -> readsAllLogs || one.getValue().logLength() > 0)
+                .map(Map.Entry::getKey)
+                .toList());
+        screened = tasks.found();
         records.forEach((key, payment) -> {
-            if (!addsUp(payment, rowsOf(key).stream().filter(rows::contains).toList(), tasks, bookings)) {
+            if (log.difference(key, payment).isPresent()
+                    || !addsUp(
+                            payment, rowsOf(key).stream().filter(rows::contains).toList(), tasks, bookings)) {
                 suspect(key, "");
             }
         });
@@ -205,7 +239,8 @@ final class LedgerScreen {
             return PaymentCheck.differences(payment, rows, tasks, List.of()).isEmpty()
                     && PaymentCheck.lostHandBookings(payment, bookings, tasks.found())
                             .isEmpty()
-                    && UnreportedCorrections.of(payment, tasks.found(), bookings, true)
+                    && ShopCheck.of(payment, tasks.found(), bookings)
+                            .filter(check -> check.needsLock(payment))
                             .isEmpty();
         } catch (RuntimeException _) {
             return false;

@@ -12,18 +12,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
-import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.ledger.Fact;
-import tallygate.gateway.ledger.HandBooking;
-import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.payment.Baseline;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.check.PaymentCheck;
-import tallygate.gateway.payment.check.UnreportedCorrections;
+import tallygate.gateway.payment.check.ShopCheck;
 import tallygate.gateway.payment.plan.LedgerFindings;
+import tallygate.gateway.payment.plan.ShopReport;
 import tallygate.gateway.payment.query.LedgerCheckStore.Difference;
 import tallygate.gateway.payment.query.StoredEntry;
 import tallygate.gateway.task.EffectKeys;
@@ -34,10 +32,9 @@ final class LockedLedger {
     private static final String TASKS_OF_ORDER =
             "SELECT id FROM async_task FORCE INDEX (k_biz) WHERE biz_id = ? ORDER BY id DESC LIMIT 5000";
 
-    private static final MultiRowSql UNDONE_VOIDS = MultiRowSql.of(
-            "SELECT id FROM audit_log FORCE INDEX (k_object) WHERE action = 'void-undo' AND object_type = 'task' AND"
-                    + " object_id IN ((…))",
-            "?");
+    private static final String OPEN_REPORT = """
+        SELECT id, biz_id FROM discrepancy WHERE source = ? AND reference = ? AND kind = ? AND status <> {discrepancy.resolved}
+        """;
 
     private final JdbcSession session;
     private final PaymentRows payments;
@@ -69,52 +66,73 @@ final class LockedLedger {
     }
 
     /**
-     * Opens the discrepancies that {@link UnreportedCorrections} calls for, and names those that no operator has
-     * resolved. Call it only for a payment that adds up.
+     * Does what {@link ShopCheck} calls for, which also begins the log of a payment from an earlier release. Returns the
+     * discrepancies that booking had missed and that no operator has resolved. Call it only for a payment that adds up.
      */
-    Optional<Difference> reportCorrections(DiscrepancyWriter.Opener discrepancies) throws SQLException {
+    Optional<Difference> checkShops(DiscrepancyWriter discrepancies) throws SQLException {
         Payment payment = payments.payment(key);
-        Map<TaskId, PaymentTask> tasks =
-                PaymentTaskRows.forCheck(session, payment.taskIds()).found();
-        Set<HandBooking> adjustments = new HandBookings(session).ofAdjustments(List.of(payment));
-        List<Sentence> details = new ArrayList<>();
-        String named = order;
-        for (DiscrepancyFinding finding : UnreportedCorrections.of(payment, tasks, adjustments, wasRestored(payment))) {
-            DiscrepancyStore.Opened opened = discrepancies.open(session, finding);
-            if (opened instanceof DiscrepancyStore.Opened.Fresh) {
-                // Booking cancels an outdated webhook that has not been forwarded yet.
-                TaskUpdates.bookAgain(
-                        session,
-                        tasks.values().stream()
-                                .filter(PaymentTask::isOpen)
-                                .map(PaymentTask::id)
-                                .toList());
-            }
-            if (!(opened instanceof DiscrepancyStore.Opened.Settled)) {
-                details.add(Sentence.of(
-                        Difference.SHOP_DIFFERS,
-                        LedgerFindings.undeliveredRoute(finding.reference()),
-                        finding.bizId(),
-                        opened.id()));
-                named = finding.bizId();
+        Optional<ShopCheck> found = ShopCheck.of(
+                payment,
+                PaymentTaskRows.forCheck(session, payment.taskIds()).found(),
+                new HandBookings(session).ofAdjustments(List.of(payment)));
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        ShopCheck check = found.get();
+        if (check.changes(payment)) {
+            payments.put(key, payment, check.payment());
+            payments.write();
+        }
+        TaskUpdates.bookAgain(session, check.outdated());
+        for (ShopReport report : check.reports()) {
+            discrepancies.opener().open(session, report.finding());
+            for (DiscrepancyFinding old : report.replaced()) {
+                discrepancies
+                        .resolver()
+                        .resolve(
+                                session,
+                                old.source(),
+                                old.reference(),
+                                old.kind(),
+                                Sentence.of("outcome.note.replaced"));
             }
         }
-        return details.isEmpty() ? Optional.empty() : Optional.of(new Difference(key, named, details));
+        List<Baseline.Report> missed = new ArrayList<>(check.missed());
+        for (DiscrepancyFinding finding : check.adjustments()) {
+            discrepancies.opener().open(session, finding);
+            missed.add(new Baseline.Report(finding.source(), finding.reference(), true));
+        }
+        return unresolved(missed);
     }
 
-    private boolean wasRestored(Payment payment) throws SQLException {
-        return !Batches.list(
-                        session,
-                        UNDONE_VOIDS,
-                        payment.taskIds().stream().map(TaskId::toString).toList(),
-                        row -> row.getLong("id"))
-                .isEmpty();
+    private Optional<Difference> unresolved(List<Baseline.Report> reports) throws SQLException {
+        List<Sentence> details = new ArrayList<>();
+        List<String> orders = new ArrayList<>();
+        for (Baseline.Report report : reports) {
+            session.prepare(
+                            OPEN_REPORT,
+                            IdColumns.column(report.account()),
+                            IdColumns.column(report.reference()),
+                            LedgerFindings.UNDELIVERED)
+                    .forEach(row -> {
+                        orders.add(row.text("biz_id"));
+                        details.add(Sentence.of(
+                                Difference.SHOP_DIFFERS,
+                                LedgerFindings.undeliveredRoute(report.reference()),
+                                orders.getLast(),
+                                row.getLong("id")));
+                    });
+        }
+        return details.isEmpty() ? Optional.empty() : Optional.of(new Difference(key, orders.getLast(), details));
     }
 
     private Optional<Difference> check(Payment payment) throws SQLException {
         List<StoredEntry> rows = List.copyOf(rows(payment, List.of()));
         List<Sentence> details = new ArrayList<>(PaymentCheck.differences(
                 payment, rows, PaymentTaskRows.forCheck(session, payment.taskIds()), unlisted(payment)));
+        var log = new PaymentLog(session);
+        log.load(List.of(key));
+        log.difference(key, payment).ifPresent(details::add);
         PaymentCheck.lostHandBookings(payment, new HandBookings(session).ofAdjustments(List.of(payment)), Map.of())
                 .forEach(lost -> details.add(Sentence.of("check.adjustment-lost", lost.id())));
         String named = !order.isEmpty() || payment.entries().isEmpty()

@@ -48,9 +48,9 @@ public final class MySqlLedgerCheckStore implements LedgerCheckStore {
         """.formatted(LaneIds.BOOKING);
 
     private final Transactor database;
-    private final DiscrepancyWriter.Opener discrepancies;
+    private final DiscrepancyWriter discrepancies;
 
-    public MySqlLedgerCheckStore(Transactor database, DiscrepancyWriter.Opener discrepancies) {
+    public MySqlLedgerCheckStore(Transactor database, DiscrepancyWriter discrepancies) {
         this.database = database;
         this.discrepancies = discrepancies;
     }
@@ -66,7 +66,24 @@ public final class MySqlLedgerCheckStore implements LedgerCheckStore {
                 case TASKS -> screen.tasks();
             };
         });
-        return new Page(differences(page), page.position, page.isLast);
+        List<Difference> differences = differences(page);
+        if (scan == Scan.CHANGED) {
+            differences.addAll(checkDue());
+        }
+        return new Page(differences, page.position, page.isLast);
+    }
+
+    private List<Difference> checkDue() {
+        DueChecks due = database.read("find due checks", DueChecks::new);
+        if (due.payments().isEmpty()) {
+            return List.of();
+        }
+        LedgerScreen page = database.read(
+                "check corrected payments",
+                session -> new LedgerScreen(session, "", Period.ALWAYS, PAGE_SIZE, Instant.EPOCH).due(due.payments()));
+        List<Difference> differences = differences(page);
+        database.autocommit("finish due checks", session -> due.finish(session, page.underWay));
+        return differences;
     }
 
     @Override
@@ -147,7 +164,7 @@ public final class MySqlLedgerCheckStore implements LedgerCheckStore {
         return database.transaction("check payment", session -> {
             var ledger = new LockedLedger(session, payment, order);
             Optional<Difference> damage = ledger.check();
-            return damage.isPresent() ? damage : ledger.reportCorrections(discrepancies);
+            return damage.isPresent() ? damage : ledger.checkShops(discrepancies);
         });
     }
 

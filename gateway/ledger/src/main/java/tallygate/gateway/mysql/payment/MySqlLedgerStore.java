@@ -23,6 +23,7 @@ import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.payment.query.LoggedCorrection;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.TaskId;
@@ -161,6 +162,11 @@ public final class MySqlLedgerStore implements LedgerStore {
     @Override
     public Map<String, Payment> payments(String account, Collection<String> keys) {
         return database.run("read payments", Transactor.Mode.READ, session -> payments(session, account, keys));
+    }
+
+    @Override
+    public List<LoggedCorrection> correctionsOf(String order) {
+        return database.read("read corrections", session -> OrderCorrections.of(session, order));
     }
 
     @Override

@@ -78,6 +78,17 @@ public final class MySqlSelectionStore implements SelectionStore {
         });
     }
 
+    @Override
+    public void bookAgain(Lease lease, String route) {
+        database.transaction("book webhook again", session -> {
+            if (SelectionUpdates.decline(session, lease)) {
+                SelectionUpdates.select(
+                        session, List.of(lease.id()), _ -> Optional.of(new LaneIds.Lane(lanes.of(route), route)));
+            }
+            return lease;
+        });
+    }
+
     private static Map<String, Decision> lock(JdbcSession session, List<TaskId> payment) throws SQLException {
         session.update(LOCK, payment.getFirst().value());
         return read(session, payment);

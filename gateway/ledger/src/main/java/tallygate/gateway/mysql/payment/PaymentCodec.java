@@ -18,11 +18,14 @@ import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.ledger.OrderReference;
 import tallygate.gateway.ledger.Report;
+import tallygate.gateway.payment.Baseline;
+import tallygate.gateway.payment.DeliveryDecision;
+import tallygate.gateway.payment.LogRecord;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.task.TaskId;
 
 /**
- * The stored form of {@code payment.state}. Field names never change, and a field with its default value is left out.
+ * The stored form of {@code payment.state} and of a log record. Field names never change, and a field with its default value is left out.
  */
 final class PaymentCodec {
 
@@ -33,17 +36,33 @@ final class PaymentCodec {
     }
 
     static byte[] encode(Payment payment) {
+        return encode(new LogRecord(Optional.empty(), payment, List.of()));
+    }
+
+    static byte[] encode(LogRecord record) {
         var bytes = new ByteArrayOutputStream(512);
         try (JsonGenerator generator = PlainJson.MAPPER.getFactory().createGenerator(bytes)) {
-            new PaymentCodec(generator).write(payment);
+            new PaymentCodec(generator).write(record);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return bytes.toByteArray();
     }
 
-    private void write(Payment payment) throws IOException {
+    private void write(LogRecord record) throws IOException {
         out.writeStartObject();
+        write(record.changes());
+        if (record.merged().isPresent()) {
+            text("merged", record.merged().get().payment());
+            number("mergedLength", record.merged().get().length());
+        }
+        if (!record.dropped().isEmpty()) {
+            write("dropped", record.dropped());
+        }
+        out.writeEndObject();
+    }
+
+    private void write(Payment payment) throws IOException {
         out.writeArrayFieldStart("facts");
         for (Fact fact : payment.facts()) {
             write(fact);
@@ -62,11 +81,43 @@ final class PaymentCodec {
             text("route", member.route());
             text("event", member.eventId());
             text("account", member.account());
+            word("decision", member.decision(), DeliveryDecision.NONE);
             out.writeEndObject();
         }
         out.writeEndArray();
-        out.writeArrayFieldStart("carriers");
-        for (Payment.Carrier carrier : payment.carriers()) {
+        write("carriers", payment.carriers());
+        if (!payment.baselines().isEmpty()) {
+            out.writeArrayFieldStart("baselines");
+            for (Baseline baseline : payment.baselines()) {
+                write(baseline);
+            }
+            out.writeEndArray();
+        }
+        number("log", payment.logLength());
+    }
+
+    private void write(Baseline baseline) throws IOException {
+        out.writeStartObject();
+        text("scope", baseline.scope());
+        text("effect", baseline.effect().toString());
+        number("entries", baseline.entries());
+        text("order", baseline.order());
+        out.writeFieldName("forwarded");
+        out.writeArray(
+                baseline.forwarded().toArray(String[]::new),
+                0,
+                baseline.forwarded().size());
+        if (baseline.report().isPresent()) {
+            text("account", baseline.report().get().account());
+            text("report", baseline.report().get().reference());
+            flag("missed", baseline.report().get().wasMissed());
+        }
+        out.writeEndObject();
+    }
+
+    private void write(String name, List<Payment.Carrier> carriers) throws IOException {
+        out.writeArrayFieldStart(name);
+        for (Payment.Carrier carrier : carriers) {
             out.writeStartObject();
             text("scope", carrier.scope());
             text("key", carrier.key().toString());
@@ -75,7 +126,6 @@ final class PaymentCodec {
             out.writeEndObject();
         }
         out.writeEndArray();
-        out.writeEndObject();
     }
 
     private void write(Fact fact) throws IOException {
@@ -160,12 +210,29 @@ final class PaymentCodec {
 
     /** @throws IllegalArgumentException if the state is damaged */
     static Payment decode(byte[] state) {
-        JsonNode json;
+        return payment(parse(state));
+    }
+
+    /** @throws IllegalArgumentException if the record is damaged */
+    static LogRecord decodeRecord(byte[] record) {
+        JsonNode json = parse(record);
+        return new LogRecord(
+                Optional.ofNullable(json.get("merged"))
+                        .map(key -> new LogRecord.Link(
+                                key.asText(), json.path("mergedLength").asInt())),
+                payment(json),
+                json.has("dropped") ? list(json, "dropped", PaymentCodec::carrier) : List.of());
+    }
+
+    private static JsonNode parse(byte[] stored) {
         try {
-            json = PlainJson.MAPPER.readTree(state);
+            return PlainJson.MAPPER.readTree(stored);
         } catch (IOException e) {
             throw new IllegalArgumentException("the stored payment is not JSON", e);
         }
+    }
+
+    private static Payment payment(JsonNode json) {
         return new Payment(
                 list(json, "facts", PaymentCodec::fact),
                 list(json, "entries", PaymentCodec::entry),
@@ -177,15 +244,33 @@ final class PaymentCodec {
                                 text(node, "scope"),
                                 text(node, "route"),
                                 text(node, "event"),
-                                text(node, "account"))),
-                list(
-                        json,
-                        "carriers",
-                        node -> new Payment.Carrier(
-                                text(node, "scope"),
-                                key(node, "key").orElseThrow(() -> damaged("key")),
-                                Optional.ofNullable(node.get("task")).map(task -> new TaskId(task.asLong())),
-                                node.path("byHand").asBoolean())));
+                                text(node, "account"),
+                                word(node, "decision", DeliveryDecision.NONE))),
+                list(json, "carriers", PaymentCodec::carrier),
+                json.has("baselines") ? list(json, "baselines", PaymentCodec::baseline) : List.of(),
+                json.path("log").asInt());
+    }
+
+    private static Payment.Carrier carrier(JsonNode node) {
+        return new Payment.Carrier(
+                text(node, "scope"),
+                key(node, "key").orElseThrow(() -> damaged("key")),
+                Optional.ofNullable(node.get("task")).map(task -> new TaskId(task.asLong())),
+                node.path("byHand").asBoolean());
+    }
+
+    private static Baseline baseline(JsonNode node) {
+        return new Baseline(
+                text(node, "scope"),
+                key(node, "effect").orElseThrow(() -> damaged("effect")),
+                node.path("entries").asInt(),
+                text(node, "order"),
+                list(node, "forwarded", JsonNode::asText),
+                Optional.ofNullable(node.get("report"))
+                        .map(report -> new Baseline.Report(
+                                text(node, "account"),
+                                report.asText(),
+                                node.path("missed").asBoolean())));
     }
 
     private static Fact fact(JsonNode node) {

@@ -10,7 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tallygate.gateway.mysql.jdbc.Batches;
@@ -58,10 +60,13 @@ final class PaymentRows {
     private final Set<String> asked = new HashSet<>();
     private final List<Stored> inserts = new ArrayList<>();
     private final List<Stored> updates = new ArrayList<>();
+    private final PaymentLog log;
+    private final SortedSet<String> logged = new TreeSet<>();
 
     PaymentRows(JdbcSession session, boolean locks) {
         this.session = session;
         this.select = locks ? LOCK : READ;
+        this.log = new PaymentLog(session);
     }
 
     static String key(String account, String id) {
@@ -185,8 +190,21 @@ final class PaymentRows {
         return intact(key).filter(payment -> payment.taskIds().contains(task)).isPresent();
     }
 
-    void put(String root, Payment payment) {
-        add(root, null, PaymentCodec.encode(payment));
+    /**
+     * Stores the payment, and logs what has changed if it has a log or needs one.
+     *
+     * @param parts by key, the stored payments that it was made from; the root's comes first
+     */
+    void put(String root, SequencedMap<String, Payment> parts, Payment payment) {
+        Payment after = log.append(root, parts, payment);
+        add(root, null, PaymentCodec.encode(after));
+        if (after.logLength() > 0) {
+            logged.add(root);
+        }
+    }
+
+    void put(String root, Payment before, Payment after) {
+        put(root, new LinkedHashMap<>(Map.of(root, before)), after);
     }
 
     void point(String key, String root) {
@@ -204,6 +222,8 @@ final class PaymentRows {
             throw new StoreException(StoreException.Kind.TRANSIENT, "another node has just stored the same payment");
         }
         Batches.update(session, REPLACE, updates, PaymentRows::bind);
+        log.write();
+        DueChecks.add(session, logged);
     }
 
     private static void bind(Params to, Stored row) throws SQLException {
@@ -215,7 +235,7 @@ final class PaymentRows {
         }
     }
 
-    private static byte[] bytes(String key) {
+    static byte[] bytes(String key) {
         return key.getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -33,6 +33,7 @@ import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.Suspicion;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskState;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 
@@ -52,14 +53,17 @@ final class PaymentTaskRows {
                    t.lease_epoch = 0 AND t.payment_flags & {flag.ledger} <> 0 OR t.lease_owner <> 0 OR t.last_outcome <> {outcome.none}
                    OR EXISTS (SELECT 1 FROM task_attempt a
                                WHERE a.task_id = t.id AND a.lease_epoch = t.lease_epoch AND a.outcome <> 'done')) AS lacks_success,
-               %s AS is_uncertain
+               %s AS is_uncertain, %s AS end_reason
           FROM async_task t FORCE INDEX (PRIMARY)
          WHERE t.id IN ((…))
          ORDER BY t.id
         """.formatted(
                     ErrorColumns.is("t.last_error", Cause.BOOKING_FAILED),
                     ErrorColumns.is("t.last_error", Cause.MAY_BE_BOOKED),
-                    TaskStates.IS_UNCERTAIN);
+                    TaskStates.IS_UNCERTAIN,
+                    TaskStates.END_REASON);
+
+    private static final String BATCH_SENDER = "SELECT task_id FROM batch_delivery WHERE batch_id = ?";
 
     private static final MultiRowSql READ = MultiRowSql.of(SELECT, "?");
     private static final MultiRowSql LOCK = MultiRowSql.of(SELECT + " FOR UPDATE", "?");
@@ -201,7 +205,15 @@ final class PaymentTaskRows {
         }
     }
 
-    private static Locked parse(Row row) throws SQLException {
+    /** Only an unfinished webhook of a batch costs a statement. */
+    private boolean isBatchUnsent(PaymentInfo info, TaskStatus status) throws SQLException {
+        return status != TaskStatus.SUCCESS
+                && info.route().forwardsOriginal()
+                && !info.batchId().isEmpty()
+                && !session.prepare(BATCH_SENDER).addBytes(info.batchId()).exists();
+    }
+
+    private Locked parse(Row row) throws SQLException {
 
         PaymentInfo info = PaymentColumns.read(row);
         if (row.getBoolean("has_earlier_hold")) {
@@ -240,6 +252,8 @@ final class PaymentTaskRows {
                         row.getInt("state_version"),
                         row.getInt("attempts"),
                         row.getBoolean("is_uncertain"),
+                        isBatchUnsent(info, status),
+                        TaskState.StoredEnd.of(row.getInt("end_reason")),
                         Duration.ofMillis(row.getLong("age") / 1000),
                         trigger),
                 LongIds.text("effect_key", row.text("carrier_key"), row.getBytes("carrier_overlong")));

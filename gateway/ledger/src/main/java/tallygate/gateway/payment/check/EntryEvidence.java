@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import tallygate.gateway.ledger.Balance;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
-import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.ledger.Position;
 import tallygate.gateway.payment.Payment;
@@ -25,7 +24,7 @@ import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * Chooses a damaged payment's entries. Its record and its rows each offer a version of an entry, and its tasks decide
+ * Chooses the entries of a damaged payment that no log has. Its record and its rows each offer a version of an entry, and its tasks decide
  * between them.
  */
 final class EntryEvidence {
@@ -62,15 +61,8 @@ final class EntryEvidence {
             }
         }
         List<Entry> entries = new ArrayList<>();
-        for (EffectKey key : keys.stream()
-                .sorted(Comparator.comparingInt(EntryRules::correctionNumber))
-                .toList()) {
-            // Between any two entries of an effect stands the reversal of the first, which has nothing of its own to
-            // choose.
-            entries = EntryRules.reversed(entries, EntryRules.correctedEffect(key));
-            if (EntryRules.correctionNumber(key) % 2 == 0) {
-                entries.add(choose(key, balance));
-            }
+        for (EffectKey key : keys) {
+            entries.add(choose(key, balance));
         }
         return entries;
     }
@@ -107,7 +99,7 @@ final class EntryEvidence {
         if (offered.isEmpty()) {
             offered.add(told(key, carriers.getFirst(), balance));
         }
-        // The events decide a correction that no task carries, unless the record has had to stand in for some of them.
+        // The events decide an entry that no task carries, unless the record has had to stand in for some of them.
         boolean hasAllTasks = tasks.stream().map(PaymentTask::id).toList().containsAll(record.taskIds());
         Comparator<Entry> byEvidence = Comparator.comparingLong(this::doubts)
                 .thenComparing(entry -> hasAllTasks
@@ -136,8 +128,8 @@ final class EntryEvidence {
     private static boolean isConfirmed(Entry entry, List<PaymentTask> carriers) {
         return carriers.stream()
                 .allMatch(task -> task.progress().status() == TaskStatus.COMPENSATED
-                        ? PaymentCheck.delta(task) == entry.amount().minor()
-                        : PaymentCheck.delivers(task, entry));
+                        ? DeliveryCheck.delta(task) == entry.amount().minor()
+                        : DeliveryCheck.delivers(task, entry));
     }
 
     /** How many of the entry's values no task of its effect has. */
@@ -165,7 +157,7 @@ final class EntryEvidence {
                 .toList();
     }
 
-    List<PaymentTask> reporters(EffectKey effect) {
+    private List<PaymentTask> reporters(EffectKey effect) {
         return tasks.stream().filter(task -> task.fact().reports(effect)).toList();
     }
 
@@ -173,7 +165,7 @@ final class EntryEvidence {
         return new Entry(
                 row.account(),
                 row.key(),
-                EntryRules.correctedEffect(row.key()),
+                row.key(),
                 row.amount(),
                 row.order(),
                 row.paymentId(),
@@ -184,15 +176,15 @@ final class EntryEvidence {
     }
 
     private static Entry told(EffectKey key, PaymentTask carrier, Balance balance) {
-        EffectKey effect = EntryRules.correctedEffect(key);
+
         Optional<Position> position = balance.positions().stream()
-                .filter(found -> found.effect().equals(effect))
+                .filter(found -> found.effect().equals(key))
                 .findFirst();
         return new Entry(
                 carrier.event().account(),
                 key,
-                effect,
-                new Money(PaymentCheck.delta(carrier), carrier.booking().currency()),
+                key,
+                new Money(DeliveryCheck.delta(carrier), carrier.booking().currency()),
                 carrier.booking().order(),
                 position.map(Position::paymentKey)
                         .filter(id -> !id.startsWith("#"))

@@ -7,11 +7,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import tallygate.callback.EffectKind;
 import tallygate.callback.Sentence;
 import tallygate.gateway.ledger.Balance;
 import tallygate.gateway.ledger.EffectKey;
@@ -21,12 +19,11 @@ import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.ledger.Report;
 import tallygate.gateway.payment.Payment;
-import tallygate.gateway.payment.Payment.Carrier;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.PaymentTask.Trigger;
 import tallygate.gateway.payment.plan.FactSet;
+import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.payment.query.StoredEntry;
-import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskStatus;
@@ -73,9 +70,16 @@ public final class PaymentCheck {
         // Tasks are ahead of their payment until a booking that is due has run.
         if (tasks.stream().allMatch(task -> task.progress().trigger() == Trigger.NONE)) {
             check.checkVerdicts(tasks);
+            Payment ended = payment.withDecisions(stored.found());
             tasks.stream()
                     .collect(Collectors.groupingBy(PaymentTask::scope, TreeMap::new, Collectors.toList()))
-                    .forEach(check::checkDeliveries);
+                    .forEach((scope, own) -> {
+                        if (!scope.equals(Payment.IGNORED)
+                                && own.stream()
+                                        .noneMatch(task -> task.info().route().forwardsOriginal())) {
+                            check.differences.addAll(DeliveryCheck.differences(ended, check.balance, own));
+                        }
+                    });
         }
         return check.differences;
     }
@@ -150,12 +154,12 @@ public final class PaymentCheck {
                             && before.order().equals(entry.order())
                     : before == null;
             if (!keys.add(entry.key()) || !fits) {
-                report("check.entry-out-of-turn", describe(entry));
+                report("check.entry-out-of-turn", LedgerFindings.describe(entry));
             }
         }
         List<Entry> due = new ArrayList<>(EntryRules.enter(balance, payment.entries()));
         due.removeAll(payment.entries());
-        due.forEach(entry -> report(ENTRY_DUE, describe(entry)));
+        due.forEach(entry -> report(ENTRY_DUE, LedgerFindings.describe(entry)));
     }
 
     private void checkRows(List<StoredEntry> rows) {
@@ -207,91 +211,6 @@ public final class PaymentCheck {
                 report("check.verdict-missing", fact.eventId());
             }
         }
-    }
-
-    private void checkDeliveries(String scope, List<PaymentTask> tasks) {
-        if (scope.equals(Payment.IGNORED)
-                || tasks.stream().anyMatch(task -> task.info().route().forwardsOriginal())) {
-            return;
-        }
-        String route = tasks.getLast().event().route();
-        Map<TaskId, Entry> carried = new HashMap<>();
-        for (Entry entry : payment.entries()) {
-            Optional<Carrier> carrier = payment.carrier(scope, entry.key());
-            carrier.flatMap(Carrier::task).ifPresent(task -> carried.put(task, entry));
-            boolean isSent = carrier.filter(Carrier::reachesReceiver).isPresent();
-            if (entry.amount().minor() != 0 && !isSent && isOwed(scope, entry)) {
-                report("check.delivery-missing", route, describe(entry));
-            } else if (isSent && entry.isReversal() && !reachesReceiver(scope, entry.reverses())) {
-                report("check.delivery-surplus", route, describe(entry));
-            }
-        }
-        for (PaymentTask task : tasks) {
-            Entry entry = carried.get(task.id());
-            if (entry != null ? !delivers(task, entry) : deliversMoney(task)) {
-                report("check.task-differs", route, task.id(), entry == null ? "–" : describe(entry));
-            }
-        }
-    }
-
-    /** A route is owed the standing entries that its events report, and the reversal of every entry that it has had. */
-    private boolean isOwed(String scope, Entry entry) {
-        if (entry.isReversal()) {
-            return reachesReceiver(scope, entry.reverses())
-                    && payment.facts().stream().anyMatch(fact -> !fact.source().isHistory());
-        }
-        boolean isReversed = payment.entries().stream()
-                .anyMatch(other -> other.reverses().equals(entry.key().toString()));
-        Set<String> reporters = payment.facts().stream()
-                .filter(fact -> fact.reports(entry.effect())
-                        && balance.admits(fact.eventId())
-                        && !fact.source().isHistory())
-                .map(Fact::eventId)
-                .collect(Collectors.toSet());
-        return !isReversed
-                && payment.members().stream()
-                        .anyMatch(member -> member.scope().equals(scope) && reporters.contains(member.eventId()));
-    }
-
-    private boolean reachesReceiver(String scope, String key) {
-        return payment.carrier(scope, EffectKey.parse(key))
-                .filter(Carrier::reachesReceiver)
-                .isPresent();
-    }
-
-    /** An earlier version's task keeps its order when the ledger learns more, and 0.1.0 misread some amounts. */
-    static boolean delivers(PaymentTask task, Entry entry) {
-        PaymentTask.Booking row = task.booking();
-        if (!EffectKeys.effect(row.effectKey()).equals(entry.key().toString())) {
-            return false;
-        }
-        if (task.info().booking().isFromEarlierVersion()) {
-            return !task.info().booking().hasFinalAmount()
-                    || delta(task) == entry.amount().minor();
-        }
-        return task.info().booking().hasFinalAmount()
-                && !task.info().booking().isSibling()
-                && delta(task) == entry.amount().minor()
-                && (delta(task) == 0 || row.currency().equals(entry.amount().currency()))
-                && (entry.order().isEmpty() || entry.order().equals(row.order()));
-    }
-
-    private static boolean deliversMoney(PaymentTask task) {
-        return !task.info().booking().isFromEarlierVersion()
-                && task.info().booking().hasFinalAmount()
-                && task.progress().status() != TaskStatus.COMPENSATED
-                && delta(task) != 0;
-    }
-
-    static long delta(PaymentTask task) {
-        int sign = EffectKeys.kind(task.booking().effectKey())
-                .map(EffectKind::sign)
-                .orElse(0);
-        return sign * task.info().booking().countedMinor(task.booking().amountMinor());
-    }
-
-    private static Sentence describe(Entry entry) {
-        return Sentence.of("ledger.entry", entry.amount().text(), entry.order(), entry.publicKey());
     }
 
     private static Sentence describe(StoredEntry row) {

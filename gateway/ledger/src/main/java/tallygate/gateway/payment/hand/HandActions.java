@@ -16,7 +16,6 @@ import tallygate.gateway.payment.HandQuestion;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.plan.BookingPlanner;
 import tallygate.gateway.payment.plan.LedgerFindings;
-import tallygate.gateway.payment.plan.PluginRule;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 
@@ -57,7 +56,7 @@ public final class HandActions {
     /** Ends the task of an adjustment that its route does not get. */
     void resolveAdjustment(HandBooking adjustment, PaymentTask task) {
         resolve(task, PaymentInfo.ByHand.NONE);
-        if (PluginRule.isLeftToOperator(adjustment, task)) {
+        if (LedgerFindings.isUnknownToPlugin(task, adjustment)) {
             findings.add(LedgerFindings.unknownToPlugin(task, adjustment));
         }
     }

@@ -8,10 +8,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
@@ -27,7 +27,9 @@ import tallygate.gateway.ledger.Position;
 import tallygate.gateway.ledger.Report;
 import tallygate.gateway.ledger.Report.Basis;
 import tallygate.gateway.ledger.Subscriptions;
+import tallygate.gateway.payment.Baseline;
 import tallygate.gateway.payment.BookingContext;
+import tallygate.gateway.payment.DeliveryDecision;
 import tallygate.gateway.payment.FollowUp;
 import tallygate.gateway.payment.OpenGap;
 import tallygate.gateway.payment.Payment;
@@ -35,6 +37,7 @@ import tallygate.gateway.payment.Payment.Carrier;
 import tallygate.gateway.payment.Payment.Member;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.PaymentTask.Trigger;
+import tallygate.gateway.payment.ShopComparison;
 import tallygate.gateway.payment.TaskChange;
 import tallygate.gateway.payment.TaskChange.Action;
 import tallygate.gateway.payment.hand.HandPlanner;
@@ -61,13 +64,15 @@ public final class BookingPlanner {
     private final Set<TaskId> newTasks = new HashSet<>();
     private final Map<TaskId, PaymentInfo> carriedAssignments = new HashMap<>();
     private final Balance balance;
-    private final ForwardedVoids forwardedVoids;
+
     private final List<Entry> entries;
     private final Map<EffectKey, Entry> standing;
     private final Map<String, Gap> gapsBefore;
     private final Map<String, Gap> gaps;
     private final List<FollowUp> followUps = new ArrayList<>();
     private final List<DiscrepancyFinding> findings = new ArrayList<>();
+    private final List<Baseline> baselines = new ArrayList<>();
+    private final List<DiscrepancyFinding> replacedReports = new ArrayList<>();
 
     /**
      * @param tasks the new or changed tasks; with all others of the payment if {@link #needsAllTasks} says so
@@ -92,6 +97,10 @@ public final class BookingPlanner {
         this.context = context;
         this.newIds = newIds;
         this.facts = new FactSet(answered.facts());
+        baselines.addAll((before.logLength() == 0 && before.isDecided()
+                        ? ShopComparison.withoutUnknowns(before, tasksById())
+                        : before)
+                .baselines());
         before.members().forEach(member -> members.put(member.task(), member));
         answered.carriers().forEach(carrier -> carriersOf(carrier.scope()).put(carrier.key(), carrier));
         this.tasks.forEach(this::admit);
@@ -105,15 +114,7 @@ public final class BookingPlanner {
         facts.widenRejections(this.tasks);
         carryAssignments();
         this.balance = Balance.of(facts.all());
-        this.forwardedVoids = new ForwardedVoids(
-                before,
-                facts.all(),
-                members.values(),
-                this.tasks,
-                member -> configured(this.tasks.getLast(), member.route(), member.scope())
-                        .filter(BookingContext.Route::sendsOriginal)
-                        .isPresent());
-        this.entries = EntryRules.enter(balance, withoutEndedAdjustments(forwardedVoids.enter(uncorrected)));
+        this.entries = EntryRules.enter(balance, withoutEndedAdjustments(uncorrected));
         this.standing = EntryRules.standing(entries);
         this.gapsBefore = GapRules.of(before.facts(), balanceBefore);
         this.gaps = GapRules.of(facts.all(), balance);
@@ -163,7 +164,9 @@ public final class BookingPlanner {
         boolean isShared =
                 facts.all().stream().anyMatch(fact -> !task.accounts().contains(fact.account()));
         var member = Member.of(task, task.event().id(), isShared);
-        boolean isNew = members.putIfAbsent(task.id(), member) == null;
+        boolean isNew = !members.containsKey(task.id());
+        Member known = members.getOrDefault(task.id(), member);
+        members.put(task.id(), known.with(DeliveryDecision.of(task, known.decision())));
         facts.update(task, members.values());
         String key = task.booking().effectKey();
         if (isNew) {
@@ -222,10 +225,11 @@ public final class BookingPlanner {
                 return true;
             }
         }
-        return hasWaitingReversal()
+        return before.isDecided()
+                || facts.all().stream().anyMatch(Fact::isDecision)
+                || members.values().stream().anyMatch(member -> member.decision() != DeliveryDecision.NONE)
                 || balanceBefore.positions().stream()
                         .anyMatch(old -> old.lacksAmount() && old.report().basis() == Basis.RUNNING_TOTAL)
-                || before.facts().stream().anyMatch(old -> old.source() == Fact.Source.OPERATOR)
                 || tasks.stream().anyMatch(task -> task.progress().suspicion() != Suspicion.NONE)
                 || tasks.stream().anyMatch(this::mayReplaceHeldCopy)
                 || newGaps().anyMatch(gap -> taskOf(gap).isEmpty())
@@ -241,15 +245,6 @@ public final class BookingPlanner {
                         .anyMatch(report -> before.facts().stream()
                                 .anyMatch(
                                         old -> old.source() == Fact.Source.RECOVERED && old.reports(report.effect())));
-    }
-
-    private boolean hasWaitingReversal() {
-        return entries.stream()
-                .filter(Entry::isReversal)
-                .anyMatch(reversal -> carriers.values().stream().anyMatch(own -> {
-                    Carrier reversed = own.get(EffectKey.parse(reversal.reverses()));
-                    return reversed != null && reversed.reachesReceiver() && !own.containsKey(reversal.key());
-                }));
     }
 
     public BookingResult plan() {
@@ -269,13 +264,12 @@ public final class BookingPlanner {
                 draft.change().ifPresent(changes::add);
             }
         }
-        List<Carrier> all = new ArrayList<>();
-        carriers.values().forEach(own -> all.addAll(own.values()));
+
         if (hasNews()) {
             findings.addAll(missingFrom(balanceBefore, balance));
         }
         return new BookingResult(
-                new Payment(facts.all(), entries, List.copyOf(members.values()), all),
+                current(),
                 changes,
                 followUps,
                 findings,
@@ -287,9 +281,18 @@ public final class BookingPlanner {
                         .toList());
     }
 
+    /** The payment with all that has been planned so far. */
+    Payment current() {
+        List<Carrier> all = new ArrayList<>();
+        carriers.values().forEach(own -> all.addAll(own.values()));
+        return new Payment(
+                facts.all(), entries, List.copyOf(members.values()), all, List.copyOf(baselines), before.logLength());
+    }
+
     /** The findings that no longer hold: conflicts that are gone, amounts that are known by now, and reports about a void that is undone. */
     private List<DiscrepancyFinding> settled() {
         List<DiscrepancyFinding> settled = missingFrom(balance, balanceBefore);
+        settled.addAll(replacedReports);
         for (Position old : balanceBefore.positions()) {
             if (old.lacksAmount() && standing.containsKey(old.effect())) {
                 carriers.keySet()
@@ -348,7 +351,8 @@ public final class BookingPlanner {
                         task,
                         carriedAssignments.getOrDefault(task.id(), task.info()),
                         facts.find(task.event().id()).orElse(task.fact()),
-                        past(task)));
+                        past(task),
+                        Objects.requireNonNull(members.get(task.id())).decision()));
             }
         }
         PaymentTask last = drafts.isEmpty() ? tasks.getLast() : drafts.getLast().task;
@@ -543,30 +547,27 @@ public final class BookingPlanner {
                                 && fact.reference().order().equals(entry.order()));
     }
 
-    PluginRule pluginRule() {
-        return new PluginRule(facts.all(), balance, entries);
+    List<Fact> facts() {
+        return facts.all();
     }
 
-    PluginRule pluginRuleBefore() {
-        return new PluginRule(before.facts(), balanceBefore, before.entries());
+    Map<TaskId, PaymentTask> tasksById() {
+        Map<TaskId, PaymentTask> byId = new HashMap<>();
+        tasks.forEach(task -> byId.put(task.id(), task));
+        return byId;
     }
 
-    ForwardedVoids forwardedVoids() {
-        return forwardedVoids;
-    }
-
-    /** The events whose tasks on the route have expired. Valid only in a booking of all tasks. */
-    Set<String> expiredEvents(String scope) {
-        Set<TaskId> stored = tasks.stream().map(PaymentTask::id).collect(Collectors.toSet());
-        return members.values().stream()
-                .filter(member -> member.scope().equals(scope) && !stored.contains(member.task()))
-                .map(Member::eventId)
-                .collect(Collectors.toSet());
-    }
-
-    /** Whether this booking undoes a void or a rejection. */
-    boolean restoresEvent() {
-        return before.facts().stream().anyMatch(old -> old.isVoided() && balance.admits(old.eventId()));
+    /** Records which of the route's tasks this booking ends. */
+    void recordWithdrawals(RouteTasks route) {
+        for (TaskDraft draft : route.drafts) {
+            if (draft.action == Action.CANCEL
+                    && !draft.info().route().isIgnored()
+                    && !draft.info().booking().isFromEarlierVersion()) {
+                members.computeIfPresent(
+                        draft.task.id(),
+                        (_, member) -> member.with(member.decision().withdrawing(draft.task)));
+            }
+        }
     }
 
     /** Whether the effect counts through an event that an operator has yet to release or reject. */
@@ -666,7 +667,13 @@ public final class BookingPlanner {
         boolean isFirst = purpose == FollowUp.Purpose.DELIVER
                 && (!entry.isCorrection()
                         || entriesOf(entry.effect()).stream().noneMatch(other -> route.reachesReceiver(other.key())));
-        var member = new Member(newIds.get(), route.scope, route.settings.name(), "", "");
+        var member = new Member(
+                newIds.get(),
+                route.scope,
+                route.settings.name(),
+                "",
+                "",
+                purpose == FollowUp.Purpose.UNDELIVERED ? DeliveryDecision.UNSENT : DeliveryDecision.NONE);
         followUps.add(new FollowUp(
                 member.task(),
                 purpose,
@@ -686,7 +693,7 @@ public final class BookingPlanner {
                     .flatMap(report -> standingEntry(report.effect()))
                     .flatMap(entry -> route.carrierId(entry.key()))
                     .map(members::get)
-                    .ifPresent(carrier -> facts.follow(sibling.fact.eventId(), carrier.eventId(), false));
+                    .ifPresent(carrier -> facts.follow(sibling.fact.eventId(), carrier.eventId()));
         }
     }
 
@@ -696,13 +703,20 @@ public final class BookingPlanner {
 
     void reportUndelivered(RouteTasks route, List<Entry> undelivered) {
         if (hasNews()) {
-            PaymentTask task = route.drafts.isEmpty() ? tasks.getLast() : route.drafts.getFirst().task;
-            List<Entry> corrections = entries.stream()
-                    .filter(entry -> isNew(entry)
-                            && entry.isCorrection()
-                            && entry.amount().minor() != 0)
-                    .toList();
-            findings.add(LedgerFindings.undelivered(task, route, undelivered, corrections));
+            findings.add(LedgerFindings.undelivered(taskOf(route), route, undelivered));
         }
+    }
+
+    void add(ShopReport report) {
+        findings.add(report.finding());
+        replacedReports.addAll(report.replaced());
+        List<Baseline> all = current().with(report.baselines()).baselines();
+        baselines.clear();
+        baselines.addAll(all);
+    }
+
+    /** The task that a discrepancy about the route names. */
+    PaymentTask taskOf(RouteTasks route) {
+        return route.drafts.isEmpty() ? tasks.getLast() : route.drafts.getFirst().task;
     }
 }

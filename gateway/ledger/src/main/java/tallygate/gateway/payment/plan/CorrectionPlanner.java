@@ -8,6 +8,7 @@ import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.payment.FollowUp;
 import tallygate.gateway.payment.FollowUp.Purpose;
 import tallygate.gateway.payment.Payment;
+import tallygate.gateway.payment.ShopComparison;
 import tallygate.gateway.payment.TaskChange.Action;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
@@ -28,7 +29,7 @@ import tallygate.gateway.task.TaskStatus;
  *       and a {@code correction-undelivered} discrepancy asks an operator to correct the receiver.
  * </ul>
  *
- * <p>A route with {@code format: original} cannot even get +50.00 on B; see {@link PluginRule}.
+ * <p>A route with {@code format: original} cannot even get +50.00 on B; see {@link PluginPlanner}.
  *
  * <p>This class plans the reversal. {@link RoutePlanner} plans the replacement, and asks here whether it may be sent.
  */
@@ -235,15 +236,23 @@ final class CorrectionPlanner {
             payment.deliver(Purpose.DECLINED, entry, route, null);
             return;
         }
+        if (route.isPlugin() && ShopComparison.hasDeclined(route.drafts.stream().map(draft -> draft.task))) {
+            return;
+        }
         route.leaveToOperator(entry.key());
         if (entry.amount().minor() != 0) {
             leftToOperator.add(entry);
         }
     }
 
-    /** Opens one discrepancy for all that this booking has left to an operator. */
+    /** The entries that this booking has left to an operator, if they move money. */
+    List<Entry> leftToOperator() {
+        return leftToOperator;
+    }
+
+    /** Opens one discrepancy for all of those. A plugin's are part of what {@link PluginPlanner} reports. */
     void report() {
-        if (!leftToOperator.isEmpty()) {
+        if (!leftToOperator.isEmpty() && !route.isPlugin()) {
             payment.reportUndelivered(route, leftToOperator);
         }
     }

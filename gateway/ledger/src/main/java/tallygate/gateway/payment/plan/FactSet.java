@@ -26,18 +26,16 @@ import tallygate.gateway.ledger.Fact.Admission.State;
 import tallygate.gateway.ledger.OrderReference;
 import tallygate.gateway.ledger.Report;
 import tallygate.gateway.ledger.Subscriptions;
+import tallygate.gateway.payment.DeliveryDecision;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.task.PaymentInfo;
-import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
 /**
  * A payment's facts, brought up to date with its tasks. An event counts once, however many routes have a task for it.
  */
 public final class FactSet {
-    /** With a task's id, the event id of the assignment that is recorded on it. */
-    public static final String ASSIGNMENT = "#assignment:";
 
     private final Map<String, Fact> facts = new LinkedHashMap<>();
 
@@ -103,14 +101,14 @@ public final class FactSet {
                 && !task.isHeld();
         // Except for a forgery, whether an event is held or rejected is decided by its first task on the main route.
         // An event of an account that has joined another account's payment may have none.
-        Optional<TaskId> deciding = members.stream()
+        Optional<Payment.Member> deciding = members.stream()
                 .filter(member -> member.isOfMainRoute() && member.eventId().equals(known.eventId()))
-                .map(Payment.Member::task)
                 .findFirst();
         boolean decides = task.info().route().isOnAdditionalRoute()
                 ? isReleased && deciding.isEmpty()
-                : isReleased
-                        || deciding.filter(first -> !first.equals(task.id())).isEmpty();
+                : deciding.filter(first -> !first.task().equals(task.id()))
+                        .map(first -> isReleased && first.decision() != DeliveryDecision.HELD)
+                        .orElse(true);
         if (!known.isVoided() && decides) {
             Admission before = known.admission();
             fact = fact.with(new Admission(state(task, before.state()), before.carrierEvent()));
@@ -320,24 +318,6 @@ public final class FactSet {
                                 .isPresent());
     }
 
-    /** Gives the event the order that it is recorded to have named, unless it names one still. */
-    public void restoreOrder(Fact recorded) {
-        find(recorded.eventId())
-                .filter(fact -> fact.reference().order().isEmpty()
-                        && !recorded.reference().order().isEmpty())
-                .ifPresent(fact -> put(new Fact(
-                        fact.eventId(),
-                        fact.account(),
-                        fact.ids(),
-                        fact.report(),
-                        recorded.reference(),
-                        fact.time(),
-                        fact.mode(),
-                        fact.source(),
-                        fact.admission(),
-                        fact.announcement())));
-    }
-
     /** Fixes the amount of an entry's effect at what was delivered. */
     void keepAmount(Entry entry) {
         for (Fact fact : all()) {
@@ -351,12 +331,8 @@ public final class FactSet {
         facts.put(fact.eventId(), fact);
     }
 
-    /**
-     * Ties an undelivered sibling to its carrier, if it only repeats the carrier's amount.
-     *
-     * @param wasTied the tie was made earlier, when the carrier still counted
-     */
-    public void follow(String eventId, String carrierEvent, boolean wasTied) {
+    /** Ties an undelivered sibling to its carrier, if it only repeats the carrier's amount. */
+    public void follow(String eventId, String carrierEvent) {
         Fact sibling = Objects.requireNonNull(facts.get(eventId));
         Fact carrier = facts.get(carrierEvent);
         if (carrier != null
@@ -365,7 +341,7 @@ public final class FactSet {
                         .flatMap(Report::amount)
                         .equals(carrier.report().flatMap(Report::amount))
                 && !sibling.isVoided()
-                && (wasTied || carrier.admission().state() == State.ADMITTED)) {
+                && carrier.admission().state() == State.ADMITTED) {
             facts.put(eventId, sibling.with(new Admission(sibling.admission().state(), carrierEvent)));
         }
     }
@@ -380,7 +356,7 @@ public final class FactSet {
             return Optional.empty();
         }
         return Optional.of(new Fact(
-                ASSIGNMENT + task.id(),
+                Fact.ASSIGNMENT_PREFIX + task.id(),
                 task.event().account(),
                 List.of(task.fact().paymentKey()),
                 Optional.empty(),

@@ -3,7 +3,6 @@ package tallygate.gateway.payment.plan;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
@@ -196,14 +195,8 @@ public final class LedgerFindings {
                 Sentence.of("by-hand.voided-with-provider", adjustment.id(), event));
     }
 
-    /**
-     * Names the entries that a route could not take.
-     *
-     * @param corrections all of this booking. A plugin is told of them too, since voiding one refund total changes
-     *     what the next total adds.
-     */
-    static DiscrepancyFinding undelivered(
-            PaymentTask task, RouteTasks route, List<Entry> entries, List<Entry> corrections) {
+    /** Names the entries that a route could not take. */
+    static DiscrepancyFinding undelivered(PaymentTask task, RouteTasks route, List<Entry> entries) {
         String name = route.settings.name();
         boolean isBookedByHand = route.drafts.stream()
                 .anyMatch(draft -> draft.fact.reports(entries.getFirst().effect())
@@ -211,14 +204,7 @@ public final class LedgerFindings {
         if (isBookedByHand) {
             return undelivered(task, name, entries, Sentence.of("by-hand.corrected", name, steps(entries)));
         }
-        if (route.isPlugin()) {
-            return unknownToPlugin(
-                    task,
-                    name,
-                    Stream.concat(entries.stream(), corrections.stream())
-                            .distinct()
-                            .toList());
-        }
+
         String cause = route.isRemoved
                 ? "ledger.route-removed"
                 : route.settings.isSaga() ? "ledger.route-is-saga" : "ledger.route-does-not-select";
@@ -227,11 +213,6 @@ public final class LedgerFindings {
                 name,
                 entries,
                 Sentence.of("ledger.correction-undelivered", Sentence.of(cause, name), steps(entries)));
-    }
-
-    /** The shop may or may not have had the webhook, so the operator is asked to compare, not to book the entries. */
-    public static DiscrepancyFinding unknownToPlugin(PaymentTask task, String route, List<Entry> entries) {
-        return undelivered(task, route, entries, Sentence.of(UNKNOWN_TO_PLUGIN_TEXT, route, steps(entries)));
     }
 
     /** Each attempt has its own reference, because an operator may have compared the shop before the request arrived. */
@@ -246,7 +227,12 @@ public final class LedgerFindings {
                 .withTheirs(ended.amountMinor(), ended.currency());
     }
 
-    /** Asks for that comparison about an adjustment, on the route of one of its tasks. */
+    /** No webhook reports an adjustment, so a plugin lacks it unless the operator has said that it is booked there. */
+    public static boolean isUnknownToPlugin(PaymentTask task, HandBooking adjustment) {
+        return task.info().route().forwardsOriginal() && !task.info().route().isIgnored() && !adjustment.isInShop();
+    }
+
+    /** Asks an operator to compare the shop of the task's route with the order's page. */
     public static DiscrepancyFinding unknownToPlugin(PaymentTask task, HandBooking adjustment) {
         Money amount = adjustment
                 .amount()
@@ -265,9 +251,11 @@ public final class LedgerFindings {
     }
 
     private static Sentence steps(List<Entry> entries) {
-        return Sentence.clauses(entries.stream()
-                .map(entry -> Sentence.of("ledger.entry", entry.amount().text(), entry.order(), entry.publicKey()))
-                .toList());
+        return Sentence.clauses(entries.stream().map(LedgerFindings::describe).toList());
+    }
+
+    public static Sentence describe(Entry entry) {
+        return Sentence.of("ledger.entry", entry.amount().text(), entry.order(), entry.publicKey());
     }
 
     /** Its amount is the sum of the entries, if they share a currency. */
@@ -289,11 +277,6 @@ public final class LedgerFindings {
                         : OptionalLong.empty(),
                 hasOneCurrency ? currency : "",
                 detail);
-    }
-
-    /** The first entry that {@link #undelivered} has named, from the discrepancy's reference. */
-    public static EffectKey undeliveredKey(String reference) {
-        return EffectKey.parse(reference.substring(reference.indexOf(' ') + 1));
     }
 
     /** The name that the route had when an {@link #UNDELIVERED} discrepancy was opened. */

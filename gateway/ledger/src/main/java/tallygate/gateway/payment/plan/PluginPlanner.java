@@ -1,107 +1,110 @@
 package tallygate.gateway.payment.plan;
 
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Optional;
 import tallygate.gateway.ledger.Entry;
+import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
+import tallygate.gateway.payment.ProvidersOrders;
+import tallygate.gateway.payment.ShopComparison;
+import tallygate.gateway.payment.ShopMovement;
 import tallygate.gateway.payment.TaskChange.Action;
+import tallygate.gateway.task.TaskState;
 import tallygate.gateway.task.TaskStatus;
 
-/** Applies {@link PluginRule} to one route during a booking. It does nothing unless that has {@code format: original}. */
+/**
+ * Plans for a route with {@code format: original}, whose plugin gets only the provider's own webhooks. It cancels those
+ * that contradict an operator's decision, and reports what {@link ShopComparison} then finds. It does nothing on other
+ * routes, or for a payment about which nothing was decided.
+ */
 final class PluginPlanner {
     private final BookingPlanner payment;
     private final RouteTasks route;
     private final CorrectionPlanner corrections;
 
-    /** The entries about which an earlier booking has decided nothing for this route. */
-    private final List<Entry> undecided;
-
     PluginPlanner(BookingPlanner payment, RouteTasks route, CorrectionPlanner corrections) {
         this.payment = payment;
         this.route = route;
         this.corrections = corrections;
-        this.undecided = route.isPlugin()
-                ? payment.entries().stream()
-                        .filter(entry -> !route.isDecided(entry.key()))
-                        .toList()
-                : List.of();
     }
 
     /**
-     * Keeps a webhook from a plugin if it names the order that an operator has taken its payment from. While an outdated
-     * webhook is being sent, nothing is reported yet, or it could arrive after the operator has corrected the shop.
+     * Keeps a webhook from the plugin if it leads to the order that an operator has taken its payment from. While an
+     * outdated webhook is being sent, nothing is reported yet, or it could arrive after the operator has corrected the
+     * shop.
      */
-    void stopIfOutdated(TaskDraft draft) {
-        if (!route.isPlugin() || draft.info().route().isIgnored()) {
+    void stopOutdated() {
+        if (!route.isPlugin() || payment.facts().stream().noneMatch(Fact::isDecision)) {
             return;
         }
-        String event = draft.fact.eventId();
-        if (draft.is(TaskStatus.PROCESSING) && payment.pluginRule().isOutdated(event)) {
-            draft.action = Action.RECHECK;
-            draft.fact.report().stream()
-                    .flatMap(report -> Stream.concat(
-                            Stream.of(draft.fact), payment.pluginRule().stagesOf(report.effect()).stream()))
-                    .flatMap(stage -> stage.report().stream())
-                    .forEach(report -> corrections.waitForAttempt(report.effect()));
-        } else if (draft.task.isOpen()
-                && (payment.admits(draft) || !draft.task.isHeld())
-                && payment.pluginRule().namesAnotherOrder(event)) {
-            draft.cancel();
+        var orders = new ProvidersOrders(payment.facts());
+        for (TaskDraft draft : route.drafts) {
+            String event = draft.fact.eventId();
+            if (draft.is(TaskStatus.PROCESSING) && orders.isOutdated(event)) {
+                draft.action = Action.RECHECK;
+                ShopMovement.of(payment.facts(), payment.entries()).stream()
+                        .filter(movement -> movement.includes(draft.fact))
+                        .forEach(movement -> movement.effects().forEach(corrections::waitForAttempt));
+            } else if (draft.task.isOpen()
+                    && !draft.info().route().isIgnored()
+                    && (payment.admits(draft) || !draft.task.isHeld())
+                    && orders.isMoved(event)
+                    && !awaitsSelection(draft)) {
+                draft.cancel();
+            }
         }
     }
 
-    /** Applies {@link PluginRule} once the carriers are chosen, also to entries that were forwarded before it applied. */
-    void leaveWhatNoWebhookSays() {
-        if (!route.isPlugin()) {
+    /**
+     * Only an attempt finds out whether the payment belongs to a shop with {@code select}. If it does, the webhook is
+     * not sent but comes back to booking.
+     */
+    private boolean awaitsSelection(TaskDraft draft) {
+        return route.settings.hasSelect()
+                && draft.info().route().forwardsOriginal()
+                && route.drafts.stream().map(other -> other.task).noneMatch(PluginPlanner::wasSelected);
+    }
+
+    private static boolean wasSelected(PaymentTask task) {
+        boolean isBack = task.progress().trigger() == PaymentTask.Trigger.BOOKING_LANE
+                && !task.info().booking().awaitsBooking();
+        return isBack || task.state() == TaskState.DELIVERED || task.state() == TaskState.FAILED;
+    }
+
+    /** Call it once the carriers are chosen. */
+    void report() {
+        if (!route.isPlugin() || !payment.hasNews()) {
             return;
         }
-        List<PaymentTask> tasks = route.drafts.stream().map(draft -> draft.task).toList();
-        Predicate<PaymentTask> isCancelled = task ->
-                route.drafts.stream().anyMatch(draft -> draft.task.id().equals(task.id()) && draft.isCancelled());
-        // An earlier booking may have delivered an entry while the route had another format.
-        Set<String> newlyMoved = expiredAndNewlyMoved();
-        Function<Entry, Set<String>> unrecorded = entry -> undecided.contains(entry) ? expiredOrResolved() : newlyMoved;
-        List<Entry> missed = new ArrayList<>();
-        for (Entry entry : payment.pluginRule()
-                .entriesToLeave(tasks, unrecorded, isCancelled, route::decision, payment.restoresEvent())) {
-            if (corrections.waitsForAttempt(entry.effect())) {
-                continue;
-            }
-            if (undecided.contains(entry)) {
-                corrections.leaveToOperator(entry);
-            } else {
-                route.leaveToOperator(entry.key());
-                missed.add(entry);
-            }
+        Payment current = payment.current();
+        if (!current.isDecided()) {
+            return;
         }
-        // The check may have reported these already, and a discrepancy that is resolved must not swallow a new entry.
-        if (!missed.isEmpty()) {
-            payment.reportUndelivered(route, missed);
+        var comparison = new ShopComparison(current, route.scope, payment.tasksById());
+        List<ShopMovement> unreported = comparison.unreported();
+        List<ShopMovement> movements = comparison.movements().stream()
+                .filter(movement -> corrections.leftToOperator().stream().anyMatch(movement::includes)
+                        || ((unreported.contains(movement) || changesReported(movement))
+                                && movement.effects().stream().noneMatch(corrections::waitsForAttempt)))
+                .toList();
+        if (movements.isEmpty()) {
+            return;
         }
+        Optional<Entry> newEntry = payment.entries().stream()
+                .filter(entry ->
+                        payment.isNew(entry) && movements.stream().anyMatch(movement -> movement.includes(entry)))
+                .findFirst();
+        ShopReport.latestEntries(current, movements).forEach(entry -> route.leaveToOperator(entry.key()));
+        payment.add(ShopReport.ofBooking(
+                current, comparison, movements, payment.taskOf(route), route.settings.name(), newEntry));
     }
 
-    private Set<String> expiredOrResolved() {
-        Set<String> events = new HashSet<>(payment.expiredEvents(route.scope));
-        route.drafts.stream().filter(TaskDraft::wasResolved).forEach(draft -> events.add(draft.fact.eventId()));
-        events.addAll(payment.forwardedVoids().eventsOf(route.scope));
-        return events;
-    }
-
-    /** An operator has filled in the order, and the provider names another one only now. */
-    private Set<String> expiredAndNewlyMoved() {
-        PluginRule rule = payment.pluginRule();
-        if (!rule.hasAssignment()) {
-            return Set.of();
-        }
-        return payment.expiredEvents(route.scope).stream()
-                .filter(event -> rule.namesAnotherOrder(event)
-                        && !payment.pluginRuleBefore().namesAnotherOrder(event))
-                .collect(Collectors.toSet());
+    /** Earlier releases left entries to an operator without recording a baseline. */
+    private boolean changesReported(ShopMovement movement) {
+        List<Entry> entries =
+                payment.entries().stream().filter(movement::includes).toList();
+        return entries.stream().anyMatch(payment::isNew)
+                && entries.stream().anyMatch(entry -> route.isLeftToOperator(entry.key()));
     }
 }

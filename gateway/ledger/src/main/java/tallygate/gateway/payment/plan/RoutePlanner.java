@@ -31,7 +31,7 @@ final class RoutePlanner {
 
     void plan() {
         route.drafts.forEach(this::stopIfVoided);
-        route.drafts.forEach(plugin::stopIfOutdated);
+        plugin.stopOutdated();
         // Reversals come first, because they can free a task for the entry that replaces the reversed one.
         for (Entry entry : payment.entries()) {
             if (entry.isReversal() && !route.isDecided(entry.key())) {
@@ -56,7 +56,8 @@ final class RoutePlanner {
                 reserveKey(position);
             }
         }
-        plugin.leaveWhatNoWebhookSays();
+        payment.recordWithdrawals(route);
+        plugin.report();
         route.drafts.forEach(scheduler::schedule);
         corrections.report();
     }

@@ -61,7 +61,7 @@ final class RouteTasks {
         return Optional.ofNullable(carriers.get(key));
     }
 
-    /** Whether it has {@code format: original}; see {@link PluginRule}. */
+    /** Whether it has {@code format: original}; see {@link PluginPlanner}. */
     boolean isPlugin() {
         return isPassive && !scope.equals(Payment.IGNORED);
     }

@@ -7,6 +7,7 @@ import tallygate.callback.PaymentFacts;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Report;
+import tallygate.gateway.payment.DeliveryDecision;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.PaymentTask.Trigger;
 import tallygate.gateway.payment.TaskChange;
@@ -37,6 +38,7 @@ final class TaskDraft {
     boolean isUndecided;
 
     private final Past past;
+    private final DeliveryDecision decision;
     private OptionalLong amountMinor;
     private String currency;
     private String effectKey;
@@ -44,7 +46,8 @@ final class TaskDraft {
     private Optional<TaskId> carrier;
     private PaymentInfo info;
 
-    TaskDraft(PaymentTask task, PaymentInfo info, Fact fact, Past past) {
+    TaskDraft(PaymentTask task, PaymentInfo info, Fact fact, Past past, DeliveryDecision decision) {
+        this.decision = decision;
         this.task = task;
         this.fact = fact;
         this.past = past;
@@ -86,20 +89,18 @@ final class TaskDraft {
         return is(TaskStatus.PENDING) && !task.isHeld() && action != Action.CANCEL;
     }
 
-    /** Whether an operator has ended the task as "booked by hand". The ledger ends only tasks that no longer count. */
+    /** Whether an operator has ended the task as "booked by hand". */
     boolean wasResolved() {
-        if (!is(TaskStatus.COMPENSATED) || task.info().route().isIgnored() || task.isRejected()) {
-            return false;
+        if (!task.info().booking().isFromEarlierVersion()) {
+            return decision == DeliveryDecision.BY_HAND;
         }
-        return switch (past) {
-            case COUNTED -> true;
-            // An earlier version's task shows no rejection.
-            case UNBOOKED -> !fact.isVoided() || task.info().booking().isVoided();
-            case VOIDED ->
-                isCarrier()
-                        && info.booking().hasFinalAmount()
-                        && !info.booking().isFromEarlierVersion();
-        };
+        // Versions before 0.3.0 recorded no decision, not even a rejection.
+        return is(TaskStatus.COMPENSATED)
+                && !task.info().route().isIgnored()
+                && past != Past.VOIDED
+                && (past == Past.COUNTED
+                        || !fact.isVoided()
+                        || task.info().booking().isVoided());
     }
 
     /** The order on which a person has said that the receiver has the task's movement; empty if nobody has. */

@@ -12,7 +12,7 @@ import tallygate.gateway.payment.check.PaymentCheck;
 public interface LedgerCheckStore {
     /** The ways to come upon payments. The names are stored. */
     enum Scan {
-        /** Those with new tasks, oldest first. */
+        /** Those with new tasks, oldest first, and those with a log that have changed. */
         CHANGED,
         /** All, in the order of their arrival. */
         PAYMENTS,
@@ -55,7 +55,8 @@ public interface LedgerCheckStore {
     Verified verify(VerifyCursor cursor, Period period);
 
     /**
-     * Checks one page. It stores nothing but the discrepancies of corrections that a shop has missed, as every check does.
+     * Checks one page. Like every check, it stores only the reports of corrections that a shop has missed, and the first
+     * record of a payment that an earlier release has corrected.
      *
      * @param cursor empty for the first page
      * @throws IllegalArgumentException if the cursor is none of this scan

@@ -57,6 +57,9 @@ public interface LedgerStore {
     /** Oldest first. */
     List<LedgerRow> ofOrder(String order);
 
+    /** The latest corrections that have changed the order, oldest first. */
+    List<LoggedCorrection> correctionsOf(String order);
+
     /** Oldest first. */
     List<LedgerRow> page(Filter filter, Optional<Cursor> after, int limit);
 

@@ -23,7 +23,24 @@ public final class LedgerDifferences {
         UPDATE retention_mark SET reached_id = GREATEST(reached_id, (SELECT COALESCE(MAX(id), 0) FROM async_task)) WHERE name = 'rows'
         """;
 
+    @FunctionalInterface
+    public interface Sql {
+        void execute(String statement) throws SQLException;
+    }
+
     private LedgerDifferences() {}
+
+    /** Leaves the payments as version 0.12.0 would have stored them. */
+    public static void forgetLogs(Sql database) throws SQLException {
+        database.execute("""
+            UPDATE payment
+               SET state = JSON_REMOVE(REGEXP_REPLACE(CONVERT(state USING utf8mb4), ',"decision":"[A-Z_]+"', ''), '$.log', '$.baselines')
+             WHERE state IS NOT NULL
+            """);
+        database.execute("UPDATE payment SET state = REPLACE(REPLACE(state, '\": ', '\":'), ', \"', ',\"')");
+        database.execute("DELETE FROM payment_log");
+        database.execute("DELETE FROM payment_check");
+    }
 
     /** One line per payment that does not add up. Closes the connection. */
     public static List<String> of(Connection connection) throws SQLException {
@@ -38,7 +55,7 @@ public final class LedgerDifferences {
                     }
                 }
             };
-            return in(new MySqlLedgerCheckStore(database, MySqlDiscrepancyStore::open)).stream()
+            return in(new MySqlLedgerCheckStore(database, MySqlDiscrepancyStore.WRITER)).stream()
                     .map(found -> found.payment() + ": "
                             + Sentence.clauses(found.details()).english())
                     .toList();

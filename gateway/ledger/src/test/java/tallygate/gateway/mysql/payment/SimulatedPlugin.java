@@ -133,12 +133,7 @@ final class SimulatedPlugin extends SimulatedReceiver {
         }
     }
 
-    /** An operator gives one movement of one order the amount that the order's page shows. */
-    void set(String movement, String order, long minor) {
-        amounts(movement).put(order, minor);
-    }
-
-    /** The same on all orders. */
+    /** An operator gives one movement these amounts, by order. */
     void setEverywhere(String movement, Map<String, Long> amounts) {
         movements.put(movement, new HashMap<>(amounts));
     }

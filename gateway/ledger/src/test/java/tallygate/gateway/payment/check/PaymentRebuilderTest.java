@@ -3,16 +3,16 @@ package tallygate.gateway.payment.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.ledger.Balance;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Money;
@@ -20,12 +20,11 @@ import tallygate.gateway.ledger.OrderReference;
 import tallygate.gateway.ledger.Report;
 import tallygate.gateway.payment.BookingFixture;
 import tallygate.gateway.payment.BookingScript;
+import tallygate.gateway.payment.LogRecord;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.check.PaymentRebuilder.Refusal;
-import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.payment.query.StoredEntry;
-import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 
 /** Damages a payment in memory, rebuilds it, and goes on booking. The operations are those of the booking tables. */
@@ -38,9 +37,8 @@ class PaymentRebuilderTest {
         both | event p paid:p 100 A, event r refunded:1 7; settle | record rows | event s refunded:2 3 | A=90
         a moved payment on two routes | route audit, event p paid:p 100 A; settle; assign p B; settle | record rows | assign p C | C=100
         a withdrawn entry | event p paid:p 100 A; assign p B; settle | record | assign p C | C=100
-        an undelivered void | event p paid:p 100 A; void p | record rows | undo p | A=100; main has nothing
+        an undelivered void | event p paid:p 100 A; void p | record rows | undo p | A=100
         a stopped adjustment | adjust p paid:p 100 A; void p | record | undo p | A=100
-        the same without the audit log | adjust p paid:p 100 A; void p | record audit-log | undo p | A=100; main has nothing
         a delivered void | event p paid:p 100 A; settle; void p; settle | record | undo p | A=100
         a resolved and voided saga | route main saga, event p paid:p 100 A; resolve p; void p | record | undo p | A=100
         a rejected carrier and its sibling | event p paid:p 100 A, event q paid:p 100 A; hold p; reject p | record | event r paid:p 100 A | A=100
@@ -55,7 +53,7 @@ class PaymentRebuilderTest {
         an expired partial capture | event p paid:p 100 A, event r refunded:1 7; settle; event c captured:c 60 basis=CORRECTS_PAYMENT; settle; expire r | record | void c | A=93
         the same with its record | event p paid:p 100 A, event r refunded:1 7; settle; event c captured:c 60 basis=CORRECTS_PAYMENT; settle; expire r | rows | void c | A=93
         a typo that was entered again during its attempt | adjust h paid:p 100 B; start h; void h; adjust i paid:p 100 A; deliver h; settle | record rows | event r refunded:1 7 | A=93
-        a lost void of an adjustment | route main saga, adjust h paid:p 100 A; settle; void h | record rows | settle | a correction of paid:p is lost, and may have been booked by hand already
+        a void of an adjustment | route main saga, adjust h paid:p 100 A; settle; void h | record rows | settle | nothing; main has A=100
         a route that was added later | event p paid:p 100 A; settle; route audit, event r refunded:1 7; settle | record | event q paid:p 100 A | A=93
         a route that was added for a held event | event p paid:p 100 A; settle; route audit, held q paid:p 100 A | record | release q | A=100
         the same for a refund | event p paid:p 100 A, event r refunded:1 7; settle; route audit, event q paid:p 100 A, held s refunded:1 7; settle | amounts | release s | A=93
@@ -64,21 +62,25 @@ class PaymentRebuilderTest {
         a partial capture | event p paid:p 100 A; settle; event c captured:c 60 basis=CORRECTS_PAYMENT; settle | record | event r refunded:1 7 | A=53
         an ignored refund | route main events=effect:paid, event p paid:p 100 A, event r refunded:1 7; settle | record | void r | A=100
         a correction that was left to an operator | route main saga, event p paid:p 100 A; settle; assign p B | record | event q paid:p 100 A | B=100; main has A=100
-        the same without its rows | route main saga, event p paid:p 100 A; settle; assign p B | record rows | settle | a correction of paid:p is lost, and may have been booked by hand already
-        a single lost void stays with the operator | route main saga, event p paid:p 100 A; settle; void p | record rows | void p | nothing; main has A=100
-        a lost void and its undo | route main saga, event p paid:p 100 A; settle; void p; undo p | record rows | settle | a correction of paid:p is lost, and may have been booked by hand already
-        the same with their rows | route main saga, event p paid:p 100 A; settle; void p; undo p | record | settle | A=100
-        two lost voids | route main saga, event p paid:p 100 A, event r refunded:1 7; settle; void p, void r | record rows | settle | a correction of paid:p is lost, and may have been booked by hand already
+        the same without its rows | route main saga, event p paid:p 100 A; settle; assign p B | record rows | settle | B=100; main has A=100
+        a void stays with the operator | route main saga, event p paid:p 100 A; settle; void p | record rows | void p | nothing; main has A=100
+        a void and its undo | route main saga, event p paid:p 100 A; settle; void p; undo p | record rows | settle | A=100
+        two voids | route main saga, event p paid:p 100 A, event r refunded:1 7; settle; void p, void r | record rows | settle | nothing; main has A=93
         a changed fact of an expired event | event p paid:p 100 A; settle; expire p | amounts | event r refunded:1 7 | A=93
         a replaced adjustment that named the order | adjust h paid:h 100 A; settle; event p paid:p 100; same p | record rows | event r refunded:1 7 | A=93
-        the same as 0.5.0 stored it | adjust h paid:h 100 A; settle; event p paid:p 100; same p | record hand-orders | settle | no stored event says why paid:p is on order A
+        a void whose task has expired | event p paid:p 100 A, event r refunded:1 7; settle; void r; settle; expire r | record rows | event s refunded:1 7 | A=100
+        an additional route's carrier has expired | route audit, event p paid:p 100 A, event q paid:p 100 A; settle; expire p@audit | record | void q | nothing
+        a resolution awaits booking | event p paid:p 100 A | record resolves-p | event q paid:p 100 A | A=100
         """)
     void aRebuiltPaymentGoesOnOrIsRefused(String name, String history, String damage, String later, String result) {
         var script = new BookingScript(true);
         Stream.of(history.split("; ")).forEach(script::run);
         String outcome;
         try {
-            script.fixture.payment = rebuild(script.fixture, List.of(damage.split(" ")));
+            if (damage.contains("resolves-p")) {
+                script.runWithoutBooking("resolve p");
+            }
+            restore(script.fixture, List.of(damage.split(" ")));
             Stream.of(later.split("; ")).forEach(script::run);
             outcome = script.run("settle");
         } catch (Refusal refusal) {
@@ -106,7 +108,8 @@ class PaymentRebuilderTest {
                     .as("%s: %s", table.getFirst(), line)
                     .isEmpty();
             assertThat(rebuilt.members()).containsExactlyInAnyOrderElementsOf(intact.members());
-            assertThat(rebuild(script.fixture, List.of("rows"))).isSameAs(intact);
+            assertThat(LogRecord.areSame(rebuild(script.fixture, List.of("rows")), intact))
+                    .isTrue();
         }
     }
 
@@ -133,39 +136,6 @@ class PaymentRebuilderTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        event p paid:p 100 A  | void p
-        adjust h paid:h 100 A | void h
-        event p paid:p 100 A  | void p, void r
-        adjust h paid:h 100 A | void h, void r
-        """)
-    void anOlderRecordDoesNotTakeAwayTheOrderThatAVoidedEventGave(String naming, String voiding) {
-        var script = new BookingScript(true);
-        script.run("event r refunded:1 7");
-        Payment older = script.fixture.payment;
-        Stream.of(naming, "settle", voiding, "settle").forEach(script::run);
-        script.fixture.payment = older;
-
-        assertThatThrownBy(() -> rebuild(script.fixture, List.of()))
-                .isInstanceOf(Refusal.class)
-                .hasMessage("no stored event says why refunded:1 is on order A");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"route main", "route main saga", "route main every-event", "route audit"})
-    void aReportedCorrectionIsNotEnteredAgainBehindItsLostReversal(String route) throws Refusal {
-        var script = new BookingScript(true);
-        Stream.of(route, "event p paid:p 100 A", "void p").forEach(script::run);
-        script.fixture.payment = rebuild(script.fixture, List.of("record", "rows"));
-        Stream.of("event c captured:c 60 basis=CORRECTS_PAYMENT", "undo p", "settle")
-                .forEach(script::run);
-
-        assertThatThrownBy(() -> rebuild(script.fixture, List.of("record", "rows")))
-                .isInstanceOf(Refusal.class)
-                .hasMessage("a correction of paid:p is lost, and may have been booked by hand already");
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
         route main saga                   | void p                                       | route main
         route main original               | void p                                       | route main
         route main events=effect:paid     | void p                                       | route main
@@ -183,24 +153,11 @@ class PaymentRebuilderTest {
             damaged.run(step);
         }
 
-        damaged.fixture.payment = rebuild(damaged.fixture, List.of("record", "rows"));
+        restore(damaged.fixture, List.of("record", "rows"));
 
         for (String step : List.of("event r refunded:1 7 A", "settle")) {
             assertThat(damaged.run(step)).as(step).isEqualTo(intact.run(step));
         }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"assign p B", "void p", "event d captured:d 20 basis=CORRECTS_PAYMENT"})
-    void aChangeThatAwaitsBookingDoesNotPassForALostCorrection(String change) {
-        var script = new BookingScript(true);
-        Stream.of("route main saga, event p paid:p 100 A", "settle", "event c captured:c 60 basis=CORRECTS_PAYMENT")
-                .forEach(script::run);
-        script.runWithoutBooking(change);
-
-        assertThatThrownBy(() -> rebuild(script.fixture, List.of("record", "rows")))
-                .isInstanceOf(Refusal.class)
-                .hasMessage("a correction of paid:p is lost, and may have been booked by hand already");
     }
 
     /** Whether the void stopped the delivery decides whether its undo is delivered or left to an operator. */
@@ -226,7 +183,7 @@ class PaymentRebuilderTest {
                     damaged.run(step);
                 }
 
-                damaged.fixture.payment = rebuild(damaged.fixture, List.of("record"));
+                restore(damaged.fixture, List.of("record"));
 
                 for (String step : List.of("undo p", "settle")) {
                     assertThat(damaged.run(step)).as(history).isEqualTo(intact.run(step));
@@ -246,11 +203,60 @@ class PaymentRebuilderTest {
             damaged.run(step);
         }
 
-        damaged.fixture.payment = rebuild(damaged.fixture, List.of("record", "rows"));
+        restore(damaged.fixture, List.of("record", "rows"));
 
         for (String step : (later + "; settle").split("; ", -1)) {
             assertThat(damaged.run(step)).as(step).isEqualTo(intact.run(step));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "held p paid:p 100 A",
+                "held p paid:p 100 A; reject p",
+                "event p paid:p 100 A; resolve p",
+                "event p paid:p 100 A; void p",
+                "event p paid:p 100 A; settle; void p; settle; undo p; settle",
+                "route main saga, event p paid:p 100 A; settle; assign p B",
+                "adjust h paid:p 100 A; settle",
+                "accept h paid:p 100 A; event p paid:p 100 A; same p",
+                "event p paid:p 100 A; settle; event c captured:c 60 basis=CORRECTS_PAYMENT; settle"
+            })
+    void aDecisionIsNeverInferredWithoutTheLog(String history) {
+        var script = new BookingScript(true);
+        Stream.of(history.split("; ")).forEach(script::run);
+
+        for (String damage : List.of("log rows", "log record", "log record rows")) {
+            assertThatThrownBy(() -> rebuild(script.fixture, List.of(damage.split(" "))))
+                    .as(damage)
+                    .isInstanceOf(Refusal.class)
+                    .hasMessageContaining("no log says how")
+                    .hasMessageContaining("from a backup");
+        }
+    }
+
+    @Test
+    void anEventThatWasBookedIntoAnOlderRecordJoinsTheLoggedPayment() throws Refusal {
+        var script = new BookingScript(true);
+        script.run("event p paid:p 100 A");
+        script.run("settle");
+        Payment older = script.fixture.payment;
+        Stream.of("assign p B", "settle").forEach(script::run);
+        List<LogRecord> log = List.copyOf(script.fixture.log);
+        Map<TaskId, BookingFixture.Row> moved = new LinkedHashMap<>(script.fixture.rows);
+
+        // Booking an ordinary event reads neither the log nor the payment's other tasks.
+        script.fixture.log.clear();
+        script.fixture.rows.clear();
+        script.fixture.payment = older;
+        Stream.of("event r refunded:1 7", "settle").forEach(script::run);
+        script.fixture.rows.putAll(moved);
+        script.fixture.log.addAll(log);
+        restore(script.fixture, List.of());
+        script.run("retry r");
+
+        assertThat(script.run("settle")).isEqualTo("B=93");
     }
 
     @Test
@@ -280,6 +286,13 @@ class PaymentRebuilderTest {
                 .containsExactly("p");
     }
 
+    private static void restore(BookingFixture fixture, List<String> damage) throws Refusal {
+        fixture.payment = rebuild(fixture, damage);
+        if (!fixture.log.isEmpty()) {
+            fixture.log.add(LogRecord.between(fixture.replay(), fixture.payment));
+        }
+    }
+
     private static Payment rebuild(BookingFixture fixture, List<String> damage) throws Refusal {
         Payment intact = fixture.payment;
         Payment record = damage.contains("record") ? Payment.EMPTY : intact;
@@ -288,31 +301,21 @@ class PaymentRebuilderTest {
         if (!changed.equals(record.facts())) {
             record = new Payment(changed, record.entries(), record.members(), record.carriers());
         }
-        List<PaymentTask> tasks = fixture.rows.values().stream()
-                .map(BookingFixture.Row::read)
-                .map(task ->
-                        damage.contains("hand-orders") ? task.with(task.info().with(PaymentInfo.ByHand.NONE)) : task)
-                .toList();
+        List<PaymentTask> tasks =
+                fixture.rows.values().stream().map(BookingFixture.Row::read).toList();
+
         long expiredThrough = intact.taskIds().stream()
                 .filter(task -> !fixture.rows.containsKey(task))
                 .mapToLong(TaskId::value)
                 .max()
                 .orElse(0);
-        Payment rebuilt = new PaymentRebuilder(
+        return new PaymentRebuilder(
+                        damage.contains("log") ? Payment.EMPTY : fixture.replay(),
                         record,
                         damage.contains("rows") ? List.of() : StoredEntry.of(intact),
                         tasks,
-                        damage.contains("audit-log") ? Set.of() : fixture.withdrawn,
                         expiredThrough)
                 .rebuild();
-        PaymentRebuilder.requireOrders(rebuilt, fixture.byHand.bookings.values());
-        return ReportedCorrections.restore(
-                rebuilt,
-                tasks,
-                fixture.findings.stream()
-                        .filter(finding -> finding.kind().equals(LedgerFindings.UNDELIVERED))
-                        .map(DiscrepancyFinding::reference)
-                        .toList());
     }
 
     private static Fact changed(Fact fact, List<String> damage) {

@@ -8,6 +8,7 @@ import tallygate.config.text.Language;
 import tallygate.gateway.admin.api.PaymentListApi;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.payment.query.LedgerRow;
+import tallygate.gateway.payment.query.LoggedCorrection;
 import tallygate.gateway.task.TaskId;
 
 /**
@@ -18,12 +19,24 @@ import tallygate.gateway.task.TaskId;
  * @param askable the accounts that can be asked about it; empty once it has a payment and no discrepancy
  */
 public record OrderView(
-        PaymentListApi.Order order, List<DeliveryView> events, boolean isCorrected, List<String> askable) {
+        PaymentListApi.Order order,
+        List<DeliveryView> events,
+        List<LoggedCorrection> corrections,
+        boolean isCorrected,
+        List<String> askable) {
 
     public List<DeliveryView> events(boolean areSent) {
         return events.stream()
                 .filter(event -> event.row().isDelivery() == areSent)
                 .toList();
+    }
+
+    /** Who has made the correction, who has approved it, and why. */
+    public static String author(PageContext context, LoggedCorrection.Author author) {
+        String reason = context.truncate(context.text(author.reason()), 600);
+        return author.approver().isEmpty()
+                ? context.text("order.corrected-by", author.name(), reason)
+                : context.text("order.corrected-with", author.name(), reason, author.approver());
     }
 
     public static String detail(PageContext context, DiscrepancyRow discrepancy) {

@@ -1,0 +1,117 @@
+package tallygate.gateway.mysql.payment;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import tallygate.gateway.ledger.Entry;
+import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.mysql.jdbc.NoteColumns;
+import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.payment.Payment;
+import tallygate.gateway.payment.query.LoggedCorrection;
+import tallygate.gateway.payment.query.LoggedCorrection.Author;
+import tallygate.gateway.task.TaskId;
+
+/** Reads an order's corrections from the logs of its payments, which name nobody, and their authors from the audit log. */
+final class OrderCorrections {
+    private static final int ROWS_MAX = 1_000;
+    private static final int SHOWN_MAX = 50;
+
+    /** An approval that has done nothing is audited under its action's name too. */
+    private static final MultiRowSql DECISIONS = MultiRowSql.of("""
+        SELECT a.id, a.actor, a.reason, a.reason_sentence,
+               COALESCE((SELECT r.actor FROM audit_log r FORCE INDEX (k_object)
+                          WHERE r.object_type = 'task' AND r.object_id = a.object_id AND r.id < a.id
+                            AND r.action = 'approval-ask' AND r.reason = a.reason
+                          ORDER BY r.id DESC LIMIT 1), a.actor) AS requester
+          FROM audit_log a FORCE INDEX (k_object)
+         WHERE a.object_type = 'task' AND a.action = ? AND a.at <= ? AND a.actor <> 'ledger'
+           AND (a.action = 'task-cancel' OR a.after_state LIKE '%: DONE%') AND a.object_id IN ((…))
+        """, "?");
+
+    private record Decision(long id, Author author) {}
+
+    private OrderCorrections() {}
+
+    /** The latest ones, oldest first. */
+    static List<LoggedCorrection> of(JdbcSession session, String order) throws SQLException {
+        List<String> keys = EntryRows.firstOfOrder(session, order, ROWS_MAX).stream()
+                .map(row -> PaymentRows.key(row.account(), LockedLedger.idOf(row)))
+                .toList();
+        var payments = new PaymentRows(session, false);
+        payments.load(keys);
+        List<String> roots = keys.stream()
+                .map(payments::root)
+                .distinct()
+                .filter(root -> payments.intact(root).filter(Payment::isDecided).isPresent())
+                .toList();
+        var log = new PaymentLog(session);
+        log.load(roots);
+        List<LoggedCorrection> all = new ArrayList<>();
+        roots.forEach(root -> read(log, root, all));
+        all.sort(Comparator.comparing(LoggedCorrection::time));
+
+        List<LoggedCorrection> shown = new ArrayList<>();
+        Set<Long> taken = new HashSet<>();
+        for (LoggedCorrection correction : all.reversed()) {
+            if (shown.size() < SHOWN_MAX) {
+                Optional<Author> author = author(session, correction, taken);
+                if (correction.concerns(order)) {
+                    shown.addFirst(correction.with(author));
+                }
+            }
+        }
+        return shown;
+    }
+
+    private static void read(PaymentLog log, String key, List<LoggedCorrection> corrections) {
+        try {
+            log.replay(key, log.length(key), (time, before, after) -> {
+                // What an earlier release has corrected is in the first record all at once, without its steps.
+                if (!before.facts().isEmpty() || after.entries().stream().noneMatch(Entry::isCorrection)) {
+                    corrections.addAll(LoggedCorrection.between(time, before, after));
+                }
+            });
+        } catch (PaymentLog.Gap _) {
+            // The ledger check reports it, and the records before it are still true.
+        }
+    }
+
+    /** @param taken the audit entries of later corrections, which may have been made in the same millisecond */
+    private static Optional<Author> author(JdbcSession session, LoggedCorrection correction, Set<Long> taken)
+            throws SQLException {
+        String action = switch (correction.kind()) {
+            case MOVED -> "order-assign";
+            case VOIDED -> "event-void";
+            case RESTORED -> "void-undo";
+            case REJECTED -> "task-cancel";
+            case FOLLOWED -> "";
+        };
+        Optional<Decision> latest = Batches.list(
+                        session,
+                        DECISIONS,
+                        correction.tasks().stream().map(TaskId::toString).toList(),
+                        OrderCorrections::decision,
+                        action,
+                        correction.time())
+                .stream()
+                .filter(decision -> !taken.contains(decision.id()))
+                .max(Comparator.comparingLong(Decision::id));
+        latest.ifPresent(decision -> taken.add(decision.id()));
+        return latest.map(Decision::author);
+    }
+
+    private static Decision decision(Row row) throws SQLException {
+        String requester = row.getString("requester");
+        String actor = row.getString("actor");
+        return new Decision(
+                row.getLong("id"),
+                new Author(requester, actor.equals(requester) ? "" : actor, NoteColumns.read(row, "reason")));
+    }
+}

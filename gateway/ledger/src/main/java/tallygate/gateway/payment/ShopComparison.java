@@ -1,0 +1,294 @@
+package tallygate.gateway.payment;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+import tallygate.callback.Sentence;
+import tallygate.gateway.ledger.Balance;
+import tallygate.gateway.ledger.Entry;
+import tallygate.gateway.ledger.EntryRules;
+import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.ledger.Fact.Admission;
+import tallygate.gateway.payment.Payment.Member;
+import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskState;
+
+/**
+ * Finds the movements that an unchanged shop shows differently from the ledger, without I/O. Such a shop gets only the
+ * provider's own webhooks, which know nothing of an operator's decisions. So the webhooks of its route are added up
+ * twice, as the provider sent them and with the decisions. A difference needs no known cause.
+ *
+ * <p>Example: a payment of 50.00 is forwarded, and then voided. Its webhook adds up to 50.00 without the void and to
+ * nothing with it, so an operator must correct the shop. Had the void come before the webhook left, both sums would
+ * be nothing.
+ *
+ * <p>After a report, the operator makes the shop agree with the ledger, which is the movement's new {@link Baseline}.
+ * It differs again when the ledger changes it, or when the shop gets another webhook that contradicts it.
+ */
+public final class ShopComparison {
+
+    /** What the shop knows of an event. Of an event's tasks, the one with the first of these counts. */
+    private enum Told {
+        HAS,
+        WILL_GET,
+        MAY_HAVE,
+        NEVER_GETS
+    }
+
+    private final Payment payment;
+    private final String scope;
+    private final Map<TaskId, PaymentTask> tasks;
+    private final ProvidersOrders orders;
+    private final Map<String, Told> told = new HashMap<>();
+    private final List<ShopMovement> movements;
+    private final Balance decided;
+    private final List<Balance> forwarded;
+
+    /**
+     * @param payment with the decisions about its tasks
+     * @param scope the route's
+     * @param tasks those that have not expired
+     */
+    public ShopComparison(Payment payment, String scope, Map<TaskId, PaymentTask> tasks) {
+        this.payment = payment;
+        this.scope = scope;
+        this.tasks = tasks;
+        this.orders = new ProvidersOrders(payment.facts());
+        this.movements = ShopMovement.of(payment.facts(), payment.entries());
+        for (Member member : members().toList()) {
+            payment.factOf(member.task().value())
+                    .filter(fact -> !fact.isAdjustment() && !fact.source().isHistory())
+                    .flatMap(fact -> told(member, fact, Optional.ofNullable(tasks.get(member.task()))))
+                    .ifPresent(
+                            one -> told.merge(member.eventId(), one, BinaryOperator.minBy(Comparator.naturalOrder())));
+        }
+        this.decided = balance(Told.NEVER_GETS, true);
+        this.forwarded = List.of(balance(Told.WILL_GET, false), balance(Told.MAY_HAVE, false));
+    }
+
+    /** Empty for a task that is not compared. A delivered task records no decision, so an expired one counts as delivered. */
+    private Optional<Told> told(Member member, Fact fact, Optional<PaymentTask> task) {
+        // A recovered copy that an operator has turned down has its own report.
+        boolean isRejectedCopy = fact.source() == Fact.Source.RECOVERED
+                && task.filter(PaymentTask::isRejected).isPresent();
+        return switch (member.decision()) {
+            case NONE -> task.isPresent() ? told(task.get()) : Optional.of(Told.HAS);
+            case HELD -> task.flatMap(this::told);
+            case BY_HAND -> Optional.of(Told.HAS).filter(_ -> !hasReplacedHandBooking(fact));
+            case STOPPED -> Optional.of(Told.MAY_HAVE);
+            case UNSENT -> Optional.of(Told.NEVER_GETS).filter(_ -> !isRejectedCopy);
+        };
+    }
+
+    private Optional<Told> told(PaymentTask task) {
+        TaskState state = task.state();
+        if (state == TaskState.IGNORED
+                || state == TaskState.SUPPRESSED
+                || task.info().route().isIgnored()) {
+            return Optional.empty();
+        }
+        if (state == TaskState.DELIVERED) {
+            return Optional.of(Told.HAS);
+        }
+        // A held or outdated webhook is compared once it has been released or cancelled.
+        boolean isStopped = task.isHeld() || orders.isOutdated(task.event().id());
+        return isStopped
+                ? Optional.of(Told.MAY_HAVE).filter(_ -> task.progress().isUncertain())
+                : Optional.of(Told.WILL_GET);
+    }
+
+    /** The shop has such an event as it was typed, and the hand booking has its own reports. */
+    private boolean hasReplacedHandBooking(Fact event) {
+        return payment.facts().stream().anyMatch(fact -> fact.eventId().equals(Fact.BY_HAND_PREFIX + event.eventId()));
+    }
+
+    /** A hold is no verdict, so held events count. Opening facts supply the targets of reversals. */
+    private Balance balance(Told upTo, boolean withVoids) {
+        return Balance.of(payment.facts().stream()
+                .filter(fact -> fact.isOpening()
+                        || told.containsKey(fact.eventId())
+                                && told.get(fact.eventId()).compareTo(upTo) <= 0)
+                .filter(fact -> !(withVoids && payment.isVoided(fact.eventId())))
+                .map(fact -> fact.with(Admission.ADMITTED))
+                .toList());
+    }
+
+    /** Whether the route's {@code select} does not match the payment, so that its shop is owed nothing. */
+    public static boolean hasDeclined(Stream<PaymentTask> tasks) {
+        // A recovered copy also ends so if an operator says that the shop has it.
+        return tasks.anyMatch(task ->
+                task.info().route().isDeclinedBySelect() && !task.info().event().isRecovered());
+    }
+
+    public List<ShopMovement> movements() {
+        return movements;
+    }
+
+    /** The movements that an operator must correct in the shop, and has not been told of. */
+    public List<ShopMovement> unreported() {
+        return hasDeclined(members().map(member -> tasks.get(member.task())).filter(Objects::nonNull))
+                ? List.of()
+                : movements.stream().filter(this::isUnreported).toList();
+    }
+
+    /**
+     * Earlier releases did not record how a task ended, so nothing shows whether a shop had an event whose task has
+     * expired. Such a movement gets a baseline without a report, and is reported once a new correction changes it.
+     */
+    public static Payment withoutUnknowns(Payment unlogged, Map<TaskId, PaymentTask> tasks) {
+        Payment payment = unlogged.withDecisions(tasks);
+        List<Member> expired = payment.members().stream()
+                .filter(member ->
+                        !tasks.containsKey(member.task()) && !member.scope().equals(Payment.IGNORED))
+                .toList();
+        List<Baseline> baselines = new ArrayList<>();
+        for (String scope : expired.stream().map(Member::scope).distinct().toList()) {
+            var comparison = new ShopComparison(payment, scope, tasks);
+            for (ShopMovement movement : comparison.unreported()) {
+                if (expired.stream()
+                        .filter(member -> member.scope().equals(scope))
+                        .flatMap(member -> payment.factOf(member.task().value()).stream())
+                        .anyMatch(movement::includes)) {
+                    baselines.addAll(comparison.newBaselines(movement, Optional.empty()));
+                }
+            }
+        }
+        return payment.with(baselines);
+    }
+
+    private Stream<Member> members() {
+        return payment.members().stream().filter(member -> member.scope().equals(scope));
+    }
+
+    private boolean isUnreported(ShopMovement movement) {
+        List<Baseline> baselines = baselines(movement);
+        List<Entry> entries = entries(movement);
+        if (entries.isEmpty() ? baselines.isEmpty() : !isSettled(entries.getLast(), baselines)) {
+            return !baselines.isEmpty() || differs(movement);
+        }
+        return baselines.stream()
+                        .anyMatch(baseline -> !baseline.forwarded().containsAll(had(movement))
+                                || !baseline.order().equals(order(movement)))
+                && differs(movement);
+    }
+
+    /** A task of the ledger's own has carried the entry if the route had another format at that time. */
+    private boolean isSettled(Entry entry, List<Baseline> baselines) {
+        return baselines.stream()
+                        .anyMatch(baseline -> baseline.effect().equals(entry.effect())
+                                && baseline.entries() > EntryRules.correctionNumber(entry.key()))
+                || payment.carrier(scope, entry.key())
+                        .filter(carrier -> carrier.isLeftToOperator()
+                                || carrier.task()
+                                        .filter(task ->
+                                                payment.factOf(task.value()).isEmpty())
+                                        .isPresent())
+                        .isPresent();
+    }
+
+    private boolean differs(ShopMovement movement) {
+        Map<String, Long> wanted = sums(decided, movement);
+        boolean isMoved =
+                payment.facts().stream().filter(movement::includes).anyMatch(fact -> orders.isMoved(fact.eventId()));
+        return forwarded.stream()
+                .map(balance -> sums(balance, movement))
+                .anyMatch(shown -> !shown.equals(wanted) || (isMoved && !shown.isEmpty()));
+    }
+
+    /** By currency, without those that add up to nothing. */
+    private static Map<String, Long> sums(Balance balance, ShopMovement movement) {
+        Map<String, Long> sums = new HashMap<>();
+        balance.counted().stream()
+                .filter(position -> movement.effects().contains(position.effect()))
+                .flatMap(position -> position.amount().stream())
+                .forEach(amount -> sums.merge(amount.currency(), amount.minor(), Long::sum));
+        sums.values().removeIf(sum -> sum == 0);
+        return sums;
+    }
+
+    private List<String> had(ShopMovement movement) {
+        return payment.facts().stream()
+                .filter(movement::includes)
+                .map(Fact::eventId)
+                .filter(event -> told.get(event) == Told.HAS || told.get(event) == Told.MAY_HAVE)
+                .toList();
+    }
+
+    private List<Entry> entries(ShopMovement movement) {
+        return payment.entries().stream().filter(movement::includes).toList();
+    }
+
+    private String order(ShopMovement movement) {
+        return entries(movement).reversed().stream()
+                .map(Entry::order)
+                .findFirst()
+                .orElse("");
+    }
+
+    /** The baselines of a movement whose present state an operator is told of. */
+    public List<Baseline> newBaselines(ShopMovement movement, Optional<Baseline.Report> report) {
+        return movement.effects().stream()
+                .map(effect -> new Baseline(
+                        scope,
+                        effect,
+                        (int) payment.entries().stream()
+                                .filter(entry -> entry.effect().equals(effect))
+                                .count(),
+                        order(movement),
+                        had(movement),
+                        report))
+                .toList();
+    }
+
+    /** What the shop should show of the movement: its standing entries, and nothing on the orders that it may be on. */
+    public List<Sentence> statement(ShopMovement movement) {
+        List<Entry> standing = EntryRules.standing(payment.entries()).values().stream()
+                .filter(movement::includes)
+                .toList();
+        List<Fact> facts = payment.facts().stream().filter(movement::includes).toList();
+        List<Entry> entries = entries(movement);
+        Set<String> empty = new LinkedHashSet<>();
+        facts.forEach(fact -> empty.add(orders.named(fact)));
+        entries.forEach(entry -> empty.add(entry.order()));
+        standing.forEach(entry -> empty.remove(entry.order()));
+        if (!standing.isEmpty() || empty.size() > 1) {
+            empty.remove("");
+        }
+        String key = entries.isEmpty()
+                ? facts.getFirst().account() + ":" + movement.effects().getFirst()
+                : entries.getFirst().account() + ":" + entries.getFirst().effect();
+        return Stream.concat(
+                        empty.stream().map(order -> Sentence.of("ledger.nothing-on-order", order, key)),
+                        standing.stream()
+                                .map(entry -> Sentence.of(
+                                        "ledger.entry",
+                                        entry.amount().text(),
+                                        entry.order(),
+                                        entry.account() + ":" + entry.effect())))
+                .toList();
+    }
+
+    /** The order on which the shop finds the movement by the provider's words; empty if they name none. */
+    public String providersOrder(ShopMovement movement) {
+        return payment.facts().stream()
+                .filter(movement::includes)
+                .map(orders::named)
+                .findFirst()
+                .orElse("");
+    }
+
+    public List<Baseline> baselines(ShopMovement movement) {
+        return payment.baselines().stream()
+                .filter(baseline ->
+                        baseline.scope().equals(scope) && movement.effects().contains(baseline.effect()))
+                .toList();
+    }
+}

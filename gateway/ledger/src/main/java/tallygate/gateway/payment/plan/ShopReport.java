@@ -1,0 +1,119 @@
+package tallygate.gateway.payment.plan;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tallygate.callback.Sentence;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.ledger.EffectKey;
+import tallygate.gateway.ledger.Entry;
+import tallygate.gateway.payment.Baseline;
+import tallygate.gateway.payment.Payment;
+import tallygate.gateway.payment.PaymentTask;
+import tallygate.gateway.payment.ShopComparison;
+import tallygate.gateway.payment.ShopMovement;
+
+/**
+ * Tells an operator what an unchanged shop should show of some movements. It replaces the earlier reports about them,
+ * whose amounts may be outdated, and so repeats the other movements of those.
+ *
+ * @param replaced only their keys are set
+ */
+public record ShopReport(DiscrepancyFinding finding, List<Baseline> baselines, List<DiscrepancyFinding> replaced) {
+    /**
+     * @param task one of the route's
+     * @param newEntry the first entry of these movements that is being booked; its key is a reference that no earlier
+     *     report can have
+     */
+    static ShopReport ofBooking(
+            Payment payment,
+            ShopComparison comparison,
+            List<ShopMovement> movements,
+            PaymentTask task,
+            String route,
+            Optional<Entry> newEntry) {
+        return of(
+                comparison,
+                movements,
+                task,
+                route,
+                newEntry.map(entry -> new Subject(entry.key().toString(), entry.order()))
+                        .orElseGet(() -> subject(payment, comparison, movements).numbered(payment)),
+                false);
+    }
+
+    /** The first report of a route has the reference that earlier releases gave it, so that it stays resolved. */
+    public static ShopReport ofCheck(
+            Payment payment, ShopComparison comparison, List<ShopMovement> movements, PaymentTask task) {
+        Subject subject = subject(payment, comparison, movements);
+        boolean isFirst = payment.baselines().stream()
+                .noneMatch(baseline -> baseline.scope().equals(task.scope())
+                        && baseline.report().isPresent());
+        return of(
+                comparison, movements, task, task.event().route(), isFirst ? subject : subject.numbered(payment), true);
+    }
+
+    private record Subject(String key, String order) {
+        /** Each report adds a record to the log. */
+        Subject numbered(Payment payment) {
+            return new Subject(key + " #" + (payment.logLength() + 1), order);
+        }
+    }
+
+    private static Subject subject(Payment payment, ShopComparison comparison, List<ShopMovement> movements) {
+        return latestEntries(payment, movements).stream()
+                .findFirst()
+                .map(entry -> new Subject(entry.key().toString(), entry.order()))
+                .orElseGet(() -> new Subject(
+                        movements.getFirst().effects().getFirst().toString(),
+                        comparison.providersOrder(movements.getFirst())));
+    }
+
+    /** The latest entry of each effect, if it moves money. */
+    static List<Entry> latestEntries(Payment payment, List<ShopMovement> movements) {
+        Map<EffectKey, Entry> latest = new LinkedHashMap<>();
+        payment.entries().forEach(entry -> latest.put(entry.effect(), entry));
+        return latest.values().stream()
+                .filter(entry -> movements.stream().anyMatch(movement -> movement.includes(entry)))
+                .toList();
+    }
+
+    private static ShopReport of(
+            ShopComparison comparison,
+            List<ShopMovement> changed,
+            PaymentTask task,
+            String route,
+            Subject subject,
+            boolean wasMissed) {
+        List<Baseline.Report> replaced = changed.stream()
+                .flatMap(movement -> reports(comparison, movement))
+                .distinct()
+                .toList();
+        List<ShopMovement> movements = comparison.movements().stream()
+                .filter(movement -> changed.contains(movement)
+                        || reports(comparison, movement).anyMatch(replaced::contains))
+                .toList();
+        var report = new Baseline.Report(task.event().account(), route + " " + subject.key(), wasMissed);
+        Sentence statement = Sentence.clauses(movements.stream()
+                .flatMap(movement -> comparison.statement(movement).stream())
+                .toList());
+        return new ShopReport(
+                finding(report, Sentence.of("ledger.shop-should-show", route, statement))
+                        .about(task.id().value(), subject.order()),
+                movements.stream()
+                        .flatMap(movement -> comparison.newBaselines(movement, Optional.of(report)).stream())
+                        .toList(),
+                replaced.stream().map(old -> finding(old, Sentence.EMPTY)).toList());
+    }
+
+    private static Stream<Baseline.Report> reports(ShopComparison comparison, ShopMovement movement) {
+        return comparison.baselines(movement).stream().flatMap(baseline -> baseline.report().stream());
+    }
+
+    private static DiscrepancyFinding finding(Baseline.Report report, Sentence detail) {
+        return DiscrepancyFinding.of(
+                LedgerFindings.UNDELIVERED, report.account(), report.reference(), LedgerFindings.FOUND_BY, detail);
+    }
+}

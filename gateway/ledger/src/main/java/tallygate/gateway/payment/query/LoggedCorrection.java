@@ -1,0 +1,93 @@
+package tallygate.gateway.payment.query;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import tallygate.callback.Sentence;
+import tallygate.gateway.ledger.Entry;
+import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.payment.LogRecord;
+import tallygate.gateway.payment.Payment;
+import tallygate.gateway.task.TaskId;
+
+/**
+ * A correction of a payment, as one record of its log tells it.
+ *
+ * @param order the one that an operator has chosen; empty unless it is a move
+ * @param entries those that it has added, or given their order
+ * @param tasks an operator has named one of these
+ * @param author empty if the provider has caused it, or the audit log does not say
+ */
+public record LoggedCorrection(
+        Instant time, Kind kind, String order, List<Entry> entries, List<TaskId> tasks, Optional<Author> author) {
+    public enum Kind {
+        MOVED,
+        VOIDED,
+        REJECTED,
+        RESTORED,
+        /** A later event, or an answer about a hand booking, has changed an amount or an order. */
+        FOLLOWED;
+
+        public String code() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** @param approver empty if no second user was needed */
+    public record Author(String name, String approver, Sentence reason) {}
+
+    /** The corrections that lie between two states of a payment. */
+    public static List<LoggedCorrection> between(Instant time, Payment before, Payment after) {
+        Payment changes = LogRecord.between(before, after).changes();
+        List<Entry> entries = changes.entries().stream()
+                .filter(entry -> entry.amount().minor() != 0)
+                .toList();
+        List<LoggedCorrection> found = new ArrayList<>();
+        for (Fact fact : changes.facts()) {
+            boolean wasVoided =
+                    before.facts().stream().anyMatch(old -> old.eventId().equals(fact.eventId()) && old.isVoided());
+            List<TaskId> tasks = after.members().stream()
+                    .filter(member -> fact.source() == Fact.Source.OPERATOR
+                            ? fact.eventId().equals(Fact.ASSIGNMENT_PREFIX + member.task())
+                            : changes.facts().stream()
+                                    .anyMatch(other -> other.eventId().equals(member.eventId())))
+                    .map(Payment.Member::task)
+                    .toList();
+            kind(fact, wasVoided)
+                    .filter(kind -> found.stream().noneMatch(earlier -> earlier.kind() == kind))
+                    .ifPresent(kind -> found.add(new LoggedCorrection(
+                            time,
+                            kind,
+                            kind == Kind.MOVED ? fact.reference().order() : "",
+                            entries,
+                            tasks,
+                            Optional.empty())));
+        }
+        return found.isEmpty() && entries.stream().anyMatch(Entry::isCorrection)
+                ? List.of(new LoggedCorrection(time, Kind.FOLLOWED, "", entries, List.of(), Optional.empty()))
+                : found;
+    }
+
+    /** Empty also for an event that only shares the void of another. */
+    private static Optional<Kind> kind(Fact fact, boolean wasVoided) {
+        if (fact.source() == Fact.Source.OPERATOR) {
+            return Optional.of(Kind.MOVED);
+        }
+        if (fact.isVoided() == wasVoided
+                || (fact.isVoided() && !fact.admission().carrierEvent().isEmpty())) {
+            return Optional.empty();
+        }
+        return Optional.of(wasVoided ? Kind.RESTORED : fact.admission().coversMovement() ? Kind.VOIDED : Kind.REJECTED);
+    }
+
+    public LoggedCorrection with(Optional<Author> found) {
+        return new LoggedCorrection(time, kind, order, entries, tasks, found);
+    }
+
+    public boolean concerns(String other) {
+        return order.equals(other)
+                || entries.stream().anyMatch(entry -> entry.order().equals(other));
+    }
+}
