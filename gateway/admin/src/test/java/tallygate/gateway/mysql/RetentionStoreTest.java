@@ -76,6 +76,20 @@ class RetentionStoreTest {
     }
 
     @Test
+    void keepsAnEndedWebhookThatItsBatchMayStillForward() {
+        task("delivered", 2, 500, 500);
+        task("ended", 4, 500, 500);
+        task("ended-alone", 4, 500, 500);
+        task("ended-envelope", 4, 500, 500);
+        rig().execute("UPDATE async_task SET payment_flags = 128 WHERE event_id <> 'ended-envelope'");
+        rig().execute("UPDATE async_task SET payment_facts = 'id: p\nbatch: b\n' WHERE event_id <> 'ended-alone'");
+
+        assertThat(runPass(Pass.ROWS, 400)).isEqualTo(3);
+        assertThat(rig().number("SELECT COUNT(*) FROM async_task WHERE event_id = 'ended'"))
+                .isOne();
+    }
+
+    @Test
     void removesExpiredPayloadAndKeepsKeys() {
         task("old-done", 2, 100, 100);
         task("old-settled", 4, 101, 100);

@@ -34,10 +34,6 @@ record EarlierDecisions(String main, Set<String> formerMains, Set<String> served
         return new EarlierDecisions(routes.main(), formerMains, served);
     }
 
-    String presentName(String route) {
-        return formerMains.contains(route) ? main : route;
-    }
-
     Map<String, Decision> complete(Map<String, Decision> stored) {
         Map<String, Decision> decisions = new HashMap<>(stored);
         for (String former : formerMains) {

@@ -169,7 +169,7 @@ public final class PaymentSelection {
                 ? Map.of()
                 : store.change(
                         payment.taskIds(),
-                        earlier::presentName,
+                        (declined, route) -> selecting.presentName(payment, declined, route),
                         stored -> decisions(
                                 new SelectionRules(evidence, earlier.complete(stored), waiting), storesDefaults));
         var rules = new SelectionRules(evidence, earlier.complete(before), waiting);

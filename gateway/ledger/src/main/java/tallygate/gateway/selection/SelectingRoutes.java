@@ -14,6 +14,7 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.RouteConfig;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.TaskId;
 
 /**
  * The routes of one endpoint that have {@code select}.
@@ -42,6 +43,15 @@ public record SelectingRoutes(Map<String, Selector> byRoute, String main, Set<St
     /** Whether the endpoint's main route gets every payment. */
     boolean mainTakesAll() {
         return !byRoute.containsKey(main);
+    }
+
+    /** What the route that one of the payment's tasks names is called now. Only the main route can be renamed. */
+    String presentName(Payment payment, TaskId task, String route) {
+        boolean wasRenamed = !fed.contains(route)
+                && payment.members().stream()
+                        .anyMatch(member ->
+                                member.task().equals(task) && member.scope().equals(Payment.MAIN));
+        return wasRenamed ? main : route;
     }
 
     /** See {@link Payment#MAIN}. */

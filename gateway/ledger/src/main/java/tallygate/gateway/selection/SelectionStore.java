@@ -2,6 +2,7 @@ package tallygate.gateway.selection;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.TaskId;
@@ -22,7 +23,9 @@ public interface SelectionStore {
      * @return the decisions from before the change
      */
     Map<String, Decision> change(
-            List<TaskId> payment, UnaryOperator<String> presentName, UnaryOperator<Map<String, Decision>> change);
+            List<TaskId> payment,
+            BiFunction<TaskId, String, String> presentName,
+            UnaryOperator<Map<String, Decision>> change);
 
     /**
      * Ends a leased task as ignored.

@@ -166,10 +166,15 @@ public final class RetentionSql {
          WHERE s.id > ? AND s.id <= ? AND LENGTH(s.payload) = 0
         """;
 
-    /** An operator's correction is stored on the task until it is booked, and {@code link_due} is set for that long. */
+    /**
+     * An operator's decision is stored on the task until it is booked, and {@code link_due} is set for that long. An ended
+     * webhook of a batch stays, because it must be reported whenever another task forwards their request.
+     */
     public static final String DELETE = """
         DELETE FROM async_task
          WHERE id > ? AND id <= ? AND status IN ({task.success}, {task.compensated}) AND link_due IS NULL
+           AND (status = {task.success} OR payment_flags & ({flag.original_format} | {flag.ignored}) <> {flag.original_format}
+                OR COALESCE(LOCATE('batch: ', payment_facts), 0) = 0)
            AND next_retry_time < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
         """;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.Batches;
@@ -61,17 +61,18 @@ public final class SelectionUpdates {
     /**
      * Reopens those of the tasks that were declined, and whose route selects their payment now.
      *
-     * @param selecting gives for a task's route its present name and lane, if it selects the payment
+     * @param selecting gives for a task and its route that route's present name and lane, if it selects the payment
      */
     public static void select(
-            JdbcSession session, List<TaskId> tasks, Function<String, Optional<LaneIds.Lane>> selecting)
+            JdbcSession session, List<TaskId> tasks, BiFunction<TaskId, String, Optional<LaneIds.Lane>> selecting)
             throws SQLException {
         Map<TaskId, String> declined = new LinkedHashMap<>();
         Batches.forEach(
                 session, DECLINED, tasks, row -> declined.put(new TaskId(row.getLong("id")), row.getString("route")));
         for (TaskId task : declined.keySet()) {
-            LaneIds.Lane lane =
-                    selecting.apply(Objects.requireNonNull(declined.get(task))).orElse(null);
+            LaneIds.Lane lane = selecting
+                    .apply(task, Objects.requireNonNull(declined.get(task)))
+                    .orElse(null);
             if (lane != null && session.update(SELECT, lane.route(), lane.number(), task) == 1) {
                 var entry = new AuditSql.Entry(
                         "task-reopen",

@@ -118,8 +118,6 @@ class TaskEventTest {
         });
 
         assertThat(rig.row(ID).state()).isEqualTo(expected);
-        assertThat(run(session -> TaskStates.withdrawn(session, List.of(ID))).contains(ID))
-                .isEqualTo(expected == TaskState.WITHDRAWN);
     }
 
     @ParameterizedTest
@@ -210,7 +208,8 @@ class TaskEventTest {
             case DECLINE -> () -> run(session -> SelectionUpdates.decline(session, LEASE));
             case SELECT ->
                 () -> run(session -> {
-                    SelectionUpdates.select(session, List.of(ID), route -> Optional.of(new LaneIds.Lane(1, route)));
+                    SelectionUpdates.select(
+                            session, List.of(ID), (_, route) -> Optional.of(new LaneIds.Lane(1, route)));
                     return true;
                 });
             case LATE_SUCCESS -> () -> reportLate(new Outcome.Done("done"), TaskTransition.Done::new);

@@ -216,6 +216,7 @@ class MoneySimulationTest {
         nor is one for a route that was removed since | RUNNING_TOTALS | SAGA | ADDITIONAL_MISTYPED | SEND 105491, DELIVER_ALL, SEND 994373, TOGGLE_ADDITIONAL_ROUTE, ASSIGN 434630
         a move comes before the route has decided | CHECKOUT | PLUGIN | MAIN | FORGE, ASSIGN 254930
         a void is undone in a shop that has declined the payment | CHECKOUT | BESIDE_PLUGIN | ADDITIONAL_MISTYPED | SEND_HELD 476550, SEND 647824, VOID 790665, DELIVER_ALL, VOID 935601, UNDO_VOID 49969
+        so does one that was renamed before and after | CHECKOUT | HTTP | MAIN_MISTYPED | SEND 776857, RENAME_ROUTE, CLAIM 3, RENAME_ROUTE
         a renamed route selects what it had declined | RUNNING_TOTALS | PLUGIN | MAIN_MISTYPED | SEND_BATCH 53175, RENAME_ROUTE
         a declined webhook outlasts the provider's correction | CHECKOUT | PLUGIN | MAIN_MISTYPED | SEND_BATCH 883543, CLAIM 167196, SEND_BATCH 1016792, CLAIM 237235, SEND 433328
         a declined webhook is selected after a move | FAILED_CAPTURE | BESIDE_PLUGIN | ADDITIONAL | SEND 307505, ASSIGN 818405, DELIVER_ALL 543149
@@ -243,6 +244,7 @@ class MoneySimulationTest {
         an additional route releases an event of a payment that two accounts share | RUNNING_TOTALS | HTTP | true | SEND_HELD 937531, SEND_ELSEWHERE 251519, RELEASE 427420, DELIVER_ALL
         only the lost record and the log know the plugin's order | FAILED_CAPTURE | PLUGIN | false | SEND 101459, ASSIGN 46468, SEND 840693, REBUILD 149709
         an event is held at one account and resolved at the other | RUNNING_TOTALS | HTTP | true | SEND_HELD 348787, SEND_ELSEWHERE 121345, RESOLVE 175372, BOOK_DUE
+        a voided event expires before its batch is forwarded | SUBSCRIPTION | PLUGIN | true | SEND_BATCH 385111, VOID 339068, EXPIRE
         a lost record of two accounts is rebuilt as one | TWO_STAGES | PLUGIN | false | SEND 830986, SEND_ELSEWHERE 896485, SEND_UNBOOKED 559304, SEND 764489, REBUILD 203337
         a route is renamed while the second account's copy is queued | PARTIAL_CAPTURE | PLUGIN | false | SEND_ELSEWHERE 817251, EXPIRE 162898, SEND 82932, SEND_ELSEWHERE 493875, RENAME_ROUTE 450386
         the same for a saga | RUNNING_TOTALS | SAGA | true | SEND_HELD 1047301, SEND_ELSEWHERE 11811, EXPIRE 997764, SEND_UNBOOKED 328436, SEND 1014478, SEND_ELSEWHERE 772638, RENAME_ROUTE 452626

@@ -457,7 +457,8 @@ final class MoneyWorld {
         if (!hasPayment(main) || !hasPayment(additional)) {
             return;
         }
-        String ended = " WHERE status IN (2, 4) AND event_id <> 'forged' AND (biz_id <> '' OR effect_key IS NULL)";
+        String ended = " WHERE status IN (2, 4) AND event_id <> 'forged' AND (biz_id <> '' OR effect_key IS NULL)"
+                + " AND NOT (status = 4 AND payment_flags & 130 = 128 AND LOCATE('batch: ', payment_facts) > 0)";
         execute("DELETE FROM task_attempt WHERE task_id IN (SELECT id FROM async_task" + ended + ")");
         execute(LedgerDifferences.ALLOW_EXPIRY);
         execute("DELETE FROM async_task" + ended);

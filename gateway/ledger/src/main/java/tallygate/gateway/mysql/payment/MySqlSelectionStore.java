@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -48,7 +49,9 @@ public final class MySqlSelectionStore implements SelectionStore {
 
     @Override
     public Map<String, Decision> change(
-            List<TaskId> payment, UnaryOperator<String> presentName, UnaryOperator<Map<String, Decision>> change) {
+            List<TaskId> payment,
+            BiFunction<TaskId, String, String> presentName,
+            UnaryOperator<Map<String, Decision>> change) {
         return database.transaction("select routes", session -> {
             Map<String, Decision> before = lock(session, payment);
             Map<String, Decision> after = new TreeMap<>(change.apply(before));
@@ -60,7 +63,7 @@ public final class MySqlSelectionStore implements SelectionStore {
                 SelectionUpdates.select(
                         session,
                         payment,
-                        route -> Optional.of(presentName.apply(route))
+                        (task, route) -> Optional.of(presentName.apply(task, route))
                                 .filter(name -> isSelected(after, name))
                                 .map(name -> new LaneIds.Lane(lanes.of(name), name)));
             }
@@ -83,7 +86,7 @@ public final class MySqlSelectionStore implements SelectionStore {
         database.transaction("book webhook again", session -> {
             if (SelectionUpdates.decline(session, lease)) {
                 SelectionUpdates.select(
-                        session, List.of(lease.id()), _ -> Optional.of(new LaneIds.Lane(lanes.of(route), route)));
+                        session, List.of(lease.id()), (_, _) -> Optional.of(new LaneIds.Lane(lanes.of(route), route)));
             }
             return lease;
         });
