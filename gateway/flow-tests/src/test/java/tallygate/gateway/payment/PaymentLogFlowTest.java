@@ -254,6 +254,20 @@ class PaymentLogFlowTest {
         assertThat(shop.open("correction-undelivered")).anyMatch(detail -> detail.contains("EUR -7.00 on order B"));
     }
 
+    @Test
+    void aVoidThatTheDamageHasHeldBackIsBookedAfterTheRebuild() throws Exception {
+        String older = copyOfRecord();
+        shop.approved("ledger", "assign", shop.task("intent_A"), "B");
+        gateway.execute(older);
+        shop.refund("A", "re_1", 700);
+        shop.approved("ledger", "void", shop.task("refund_re_1"));
+        assertThat(shop.open("booking-failed")).isNotEmpty();
+
+        shop.approved("ledger", "rebuild", "shop:pi_A");
+
+        assertBooks(Map.of("B", 4500L));
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aPaymentThatAnEarlierReleaseCorrectedGetsItsLogInSilence(boolean hasExpired) throws Exception {

@@ -89,7 +89,7 @@ public final class PaymentRebuilder {
     public Payment rebuild() throws Refusal {
         if (record.isDecided()
                 || rows.stream().anyMatch(row -> !row.corrects().isEmpty())
-                || tasks.stream().anyMatch(PaymentRebuilder::showsDecision)) {
+                || tasks.stream().anyMatch(this::showsDecision)) {
             throw new Refusal("rebuild.decision-unlogged");
         }
         Payment payment =
@@ -101,16 +101,19 @@ public final class PaymentRebuilder {
         return payment;
     }
 
-    /** A hold or a resolution that awaits booking has had no effect yet, and is booked after the rebuild. */
-    private static boolean showsDecision(PaymentTask task) {
-        boolean isHeldOrEnded = DeliveryDecision.of(task, DeliveryDecision.NONE) != DeliveryDecision.NONE;
-        return task.hasCorrection()
+    /**
+     * A decision that awaits booking has had no effect yet, and is booked after the rebuild. Only a log shows that of a
+     * void or a move, since their marks stay on the task.
+     */
+    private boolean showsDecision(PaymentTask task) {
+        boolean isBooked = task.progress().trigger() == PaymentTask.Trigger.NONE;
+        return (task.hasCorrection() && (isBooked || logged.members().isEmpty()))
+                || (DeliveryDecision.of(task, DeliveryDecision.NONE) != DeliveryDecision.NONE && isBooked)
                 || task.fact().isAdjustment()
                 || !task.info().ledger().byHand().equals(PaymentInfo.ByHand.NONE)
                 || task.carriedKey()
                         .filter(key -> EntryRules.correctionNumber(key) > 0)
-                        .isPresent()
-                || (isHeldOrEnded && task.progress().trigger() == PaymentTask.Trigger.NONE);
+                        .isPresent();
     }
 
     private Payment withUnloggedEvents() throws Refusal {
