@@ -40,6 +40,8 @@ public final class ShopComparison {
         HAS,
         WILL_GET,
         MAY_HAVE,
+        /** It has replaced a hand booking, so the shop has it as it was typed, until a webhook overwrites that. */
+        HAS_BY_HAND,
         NEVER_GETS
     }
 
@@ -82,7 +84,7 @@ public final class ShopComparison {
         return switch (member.decision()) {
             case NONE -> task.isPresent() ? told(task.get()) : Optional.of(Told.HAS);
             case HELD -> task.flatMap(this::told);
-            case BY_HAND -> Optional.of(Told.HAS).filter(_ -> !hasReplacedHandBooking(fact));
+            case BY_HAND -> Optional.of(hasReplacedHandBooking(fact) ? Told.HAS_BY_HAND : Told.HAS);
             case STOPPED -> Optional.of(Told.MAY_HAVE);
             case UNSENT -> Optional.of(Told.NEVER_GETS).filter(_ -> !isRejectedCopy);
         };
@@ -105,7 +107,6 @@ public final class ShopComparison {
                 : Optional.of(Told.WILL_GET);
     }
 
-    /** The shop has such an event as it was typed, and the hand booking has its own reports. */
     private boolean hasReplacedHandBooking(Fact event) {
         return payment.facts().stream().anyMatch(fact -> fact.eventId().equals(Fact.BY_HAND_PREFIX + event.eventId()));
     }
@@ -114,8 +115,9 @@ public final class ShopComparison {
     private Balance balance(Told upTo, boolean withVoids) {
         return Balance.of(payment.facts().stream()
                 .filter(fact -> fact.isOpening()
-                        || told.containsKey(fact.eventId())
-                                && told.get(fact.eventId()).compareTo(upTo) <= 0)
+                        || Optional.ofNullable(told.get(fact.eventId()))
+                                .filter(one -> one.compareTo(upTo) <= 0)
+                                .isPresent())
                 .filter(fact -> !(withVoids && payment.isVoided(fact.eventId())))
                 .map(fact -> fact.with(Admission.ADMITTED))
                 .toList());
@@ -198,8 +200,15 @@ public final class ShopComparison {
         Map<String, Long> wanted = sums(decided, movement);
         boolean isMoved =
                 payment.facts().stream().filter(movement::includes).anyMatch(fact -> orders.isMoved(fact.eventId()));
+        // A hand booking that no webhook touches has its own reports.
+        List<Told> events = payment.facts().stream()
+                .filter(movement::includes)
+                .flatMap(fact -> Stream.ofNullable(told.get(fact.eventId())))
+                .toList();
+        boolean isOnlyByHand = events.contains(Told.HAS_BY_HAND) && !events.contains(Told.NEVER_GETS);
         return forwarded.stream()
                 .map(balance -> sums(balance, movement))
+                .filter(shown -> !(isOnlyByHand && shown.isEmpty()))
                 .anyMatch(shown -> !shown.equals(wanted) || (isMoved && !shown.isEmpty()));
     }
 

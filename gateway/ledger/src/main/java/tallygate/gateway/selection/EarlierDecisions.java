@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.task.TaskStatus;
 
@@ -14,12 +15,17 @@ import tallygate.gateway.task.TaskStatus;
  * @param served the routes that got one of the payment's entries before they had {@code select}
  */
 record EarlierDecisions(String main, Set<String> formerMains, Set<String> served) {
+    /** Marks a stored name as the main route's. No route's name starts with it. */
+    private static final String MAIN_MARK = "*";
+
     static EarlierDecisions of(
             SelectingRoutes routes, Payment payment, Map<String, Decision> stored, StoredPayments tasks) {
-        Set<String> formerMains = payment.members().stream()
-                .filter(member ->
-                        member.scope().equals(Payment.MAIN) && !routes.fed().contains(member.route()))
-                .map(Payment.Member::route)
+        Set<String> formerMains = Stream.concat(
+                        mainNames(payment),
+                        stored.keySet().stream()
+                                .filter(name -> name.startsWith(MAIN_MARK))
+                                .map(name -> name.substring(MAIN_MARK.length())))
+                .filter(name -> !routes.fed().contains(name))
                 .collect(Collectors.toSet());
         // An expired carrier was delivered if nothing was ever decided about its payment.
         Set<String> served = routes.byRoute().keySet().stream()
@@ -34,8 +40,24 @@ record EarlierDecisions(String main, Set<String> formerMains, Set<String> served
         return new EarlierDecisions(routes.main(), formerMains, served);
     }
 
+    private static Stream<String> mainNames(Payment payment) {
+        return payment.members().stream()
+                .filter(member -> member.scope().equals(Payment.MAIN))
+                .map(Payment.Member::route);
+    }
+
+    /** Adds the mark if the main route was renamed after the payment's tasks were booked, so that none shows its name. */
+    Map<String, Decision> toStore(Payment payment, Map<String, Decision> decisions) {
+        Map<String, Decision> marked = new HashMap<>(decisions);
+        if (decisions.containsKey(main) && mainNames(payment).noneMatch(main::equals)) {
+            marked.put(MAIN_MARK + main, decisions.get(main));
+        }
+        return marked;
+    }
+
     Map<String, Decision> complete(Map<String, Decision> stored) {
         Map<String, Decision> decisions = new HashMap<>(stored);
+        decisions.keySet().removeIf(name -> name.startsWith(MAIN_MARK));
         for (String former : formerMains) {
             Decision decision = decisions.remove(former);
             if (decision != null) {

@@ -170,8 +170,11 @@ public final class PaymentSelection {
                 : store.change(
                         payment.taskIds(),
                         (declined, route) -> selecting.presentName(payment, declined, route),
-                        stored -> decisions(
-                                new SelectionRules(evidence, earlier.complete(stored), waiting), storesDefaults));
+                        stored -> earlier.toStore(
+                                payment,
+                                decisions(
+                                        new SelectionRules(evidence, earlier.complete(stored), waiting),
+                                        storesDefaults)));
         var rules = new SelectionRules(evidence, earlier.complete(before), waiting);
         return evidence.keySet().stream().collect(Collectors.toMap(route -> route, rules::verdict));
     }

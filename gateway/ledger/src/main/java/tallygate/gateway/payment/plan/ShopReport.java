@@ -44,7 +44,10 @@ public record ShopReport(DiscrepancyFinding finding, List<Baseline> baselines, L
                 false);
     }
 
-    /** The first report of a route has the reference that earlier releases gave it, so that it stays resolved. */
+    /**
+     * The first report of a route has the reference that earlier releases gave it, so that it stays resolved. Booking
+     * cannot make a report about a webhook that arrives after an earlier one, so it has not missed that.
+     */
     public static ShopReport ofCheck(
             Payment payment, ShopComparison comparison, List<ShopMovement> movements, PaymentTask task) {
         Subject subject = subject(payment, comparison, movements);
@@ -52,7 +55,13 @@ public record ShopReport(DiscrepancyFinding finding, List<Baseline> baselines, L
                 .noneMatch(baseline -> baseline.scope().equals(task.scope())
                         && baseline.report().isPresent());
         return of(
-                comparison, movements, task, task.event().route(), isFirst ? subject : subject.numbered(payment), true);
+                comparison,
+                movements,
+                task,
+                task.event().route(),
+                isFirst ? subject : subject.numbered(payment),
+                movements.stream()
+                        .anyMatch(movement -> comparison.baselines(movement).isEmpty()));
     }
 
     private record Subject(String key, String order) {
