@@ -339,7 +339,7 @@ class CorrectionFlowTest {
         assertThat(shop.open("correction-undelivered"))
                 .singleElement()
                 .asString()
-                .contains("The shop should show: nothing on order A");
+                .contains("should have: none of this money on order A");
     }
 
     @Test

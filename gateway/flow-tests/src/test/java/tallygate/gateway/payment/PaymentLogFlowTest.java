@@ -140,24 +140,37 @@ class PaymentLogFlowTest {
 
     @Test
     void aNewerReportReplacesTheOneWhoseAmountsAreOutdated() throws Exception {
+        String payment =
+                "should have: none of this money on order A (shop:paid:pi_A); EUR 45.00 on order B (shop:paid:pi_A);"
+                        + " none of this money on order A (shop:refunded:re_1); ";
         shop.refund("A", "re_1", 700);
         shop.approved("ledger", "assign", shop.task("intent_A"), "B");
         assertThat(shop.open("correction-undelivered"))
                 .singleElement()
                 .asString()
-                .endsWith("The shop should show: nothing on order A (shop:paid:pi_A); EUR 45.00 on order B"
-                        + " (shop:paid:pi_A); nothing on order A (shop:refunded:re_1); EUR -7.00 on order B"
-                        + " (shop:refunded:re_1).");
+                .endsWith(payment + "EUR -7.00 on order B (shop:refunded:re_1).");
 
         shop.approved("ledger", "void", shop.task("refund_re_1"));
 
         assertThat(shop.open("correction-undelivered"))
                 .singleElement()
                 .asString()
-                .endsWith("The shop should show: nothing on order A (shop:paid:pi_A); EUR 45.00 on order B"
-                        + " (shop:paid:pi_A); nothing on order A (shop:refunded:re_1); nothing on order B"
-                        + " (shop:refunded:re_1).");
+                .endsWith(payment + "none of this money on order B (shop:refunded:re_1).");
         assertBooks(Map.of("B", 4500L));
+    }
+
+    @Test
+    void bothOrdersShowTheReportAboutAMoveAndNobodyIsBlamedForAWithheldRefund() throws Exception {
+        shop.approved("ledger", "assign", shop.task("intent_A"), "B");
+        for (String order : List.of("A", "B")) {
+            assertThat(gateway.get("/order?orderId=" + order).body()).contains("EUR 45.00 on order B (shop:paid:pi_A)");
+        }
+
+        shop.refund("A", "re_1", 700);
+
+        assertThat(gateway.get("/order?orderId=B").body())
+                .contains("Withdrawn, because its payment was voided or moved.")
+                .doesNotContain("by an operator.");
     }
 
     @Test
@@ -218,8 +231,8 @@ class PaymentLogFlowTest {
                 "SELECT CONCAT('(''shop:pi_A'', ', seq, ', UTC_TIMESTAMP(3), 0x', HEX(record), ')') FROM payment_log");
         gateway.execute(damage);
 
-        assertThat(verify()).contains("its log lacks record 2 of shop:pi_A");
-        assertRefused("lacks record 2");
+        assertThat(verify()).contains("payment_key shop:pi_A and seq 2");
+        assertRefused("and seq 2");
 
         gateway.execute("REPLACE INTO payment_log VALUES " + String.join(", ", backup));
         assertBooks(Map.of("B", 3800L));
@@ -298,7 +311,7 @@ class PaymentLogFlowTest {
 
         gateway.advance(Duration.ofMinutes(2));
         assertThat(shop.open("ledger-differs")).hasSize(1);
-        assertRefused("no log says how");
+        assertRefused("its log does not say how");
 
         gateway.execute(backup);
         gateway.advance(Duration.ofMinutes(2));

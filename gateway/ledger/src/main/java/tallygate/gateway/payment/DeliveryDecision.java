@@ -13,14 +13,12 @@ public enum DeliveryDecision {
     BY_HAND,
     /** It was withdrawn or rejected, and the receiver has certainly not applied it. */
     UNSENT,
+    /** The same, after its route's {@code select} had declined it. */
+    DECLINED,
     /** It was withdrawn or rejected after an attempt that the receiver may have applied. */
     STOPPED;
 
-    public boolean isWithdrawn() {
-        return this == UNSENT || this == STOPPED;
-    }
-
-    private boolean hasEnded() {
+    public boolean hasEnded() {
         return this != NONE && this != HELD;
     }
 
@@ -28,6 +26,9 @@ public enum DeliveryDecision {
     public DeliveryDecision withdrawing(PaymentTask task) {
         if (hasEnded()) {
             return this;
+        }
+        if (task.info().route().isDeclinedBySelect() && !task.progress().isUncertain()) {
+            return DECLINED;
         }
         boolean mayHaveLeftInBatch = task.info().route().forwardsOriginal()
                 && !task.info().batchId().isEmpty()

@@ -230,6 +230,13 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
         return state() == TaskState.REJECTED;
     }
 
+    /** Whether it has passed its route's {@code select}: it was sent, or it is a webhook that has come back to booking. */
+    public boolean wasSelected() {
+        boolean isBack =
+                progress.trigger() == Trigger.BOOKING_LANE && !info().booking().awaitsBooking();
+        return isBack || state() == TaskState.DELIVERED || state() == TaskState.FAILED;
+    }
+
     /** Whether it is due for booking, and shows no sign of an earlier one. */
     public boolean mayBeUnbooked() {
         return progress.trigger() != Trigger.NONE

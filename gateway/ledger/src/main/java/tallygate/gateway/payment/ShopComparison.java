@@ -86,7 +86,7 @@ public final class ShopComparison {
             case HELD -> task.flatMap(this::told);
             case BY_HAND -> Optional.of(hasReplacedHandBooking(fact) ? Told.HAS_BY_HAND : Told.HAS);
             case STOPPED -> Optional.of(Told.MAY_HAVE);
-            case UNSENT -> Optional.of(Told.NEVER_GETS).filter(_ -> !isRejectedCopy);
+            case UNSENT, DECLINED -> Optional.of(Told.NEVER_GETS).filter(_ -> !isRejectedCopy);
         };
     }
 
@@ -124,10 +124,12 @@ public final class ShopComparison {
     }
 
     /** Whether the route's {@code select} does not match the payment, so that its shop is owed nothing. */
-    public static boolean hasDeclined(Stream<PaymentTask> tasks) {
+    public static boolean hasDeclined(List<PaymentTask> tasks) {
         // A recovered copy also ends so if an operator says that the shop has it.
-        return tasks.anyMatch(task ->
-                task.info().route().isDeclinedBySelect() && !task.info().event().isRecovered());
+        return tasks.stream()
+                        .anyMatch(task -> task.info().route().isDeclinedBySelect()
+                                && !task.info().event().isRecovered())
+                && tasks.stream().noneMatch(PaymentTask::wasSelected);
     }
 
     public List<ShopMovement> movements() {
@@ -136,7 +138,10 @@ public final class ShopComparison {
 
     /** The movements that an operator must correct in the shop, and has not been told of. */
     public List<ShopMovement> unreported() {
-        return hasDeclined(members().map(member -> tasks.get(member.task())).filter(Objects::nonNull))
+        return hasDeclined(members()
+                        .map(member -> tasks.get(member.task()))
+                        .filter(Objects::nonNull)
+                        .toList())
                 ? List.of()
                 : movements.stream().filter(this::isUnreported).toList();
     }
@@ -235,9 +240,11 @@ public final class ShopComparison {
         return payment.entries().stream().filter(movement::includes).toList();
     }
 
-    private String order(ShopMovement movement) {
-        return entries(movement).reversed().stream()
-                .map(Entry::order)
+    /** The order of the movement's last entry, or else the one that the provider names; empty if neither has one. */
+    public String order(ShopMovement movement) {
+        return Stream.concat(
+                        entries(movement).reversed().stream().map(Entry::order),
+                        payment.facts().stream().filter(movement::includes).map(orders::named))
                 .findFirst()
                 .orElse("");
     }
@@ -283,15 +290,6 @@ public final class ShopComparison {
                                         entry.order(),
                                         entry.account() + ":" + entry.effect())))
                 .toList();
-    }
-
-    /** The order on which the shop finds the movement by the provider's words; empty if they name none. */
-    public String providersOrder(ShopMovement movement) {
-        return payment.facts().stream()
-                .filter(movement::includes)
-                .map(orders::named)
-                .findFirst()
-                .orElse("");
     }
 
     public List<Baseline> baselines(ShopMovement movement) {

@@ -120,7 +120,7 @@ public final class UserPages {
                         WITH_TOKENS,
                         context.text("user.with-tokens", made.size()),
                         List.of(
-                                new Listing.Choice("true", context.text("user.revoke")),
+                                new Listing.Choice("true", context.text("user.revoke-after-leak")),
                                 new Listing.Choice("false", context.text("user.keep")))));
     }
 

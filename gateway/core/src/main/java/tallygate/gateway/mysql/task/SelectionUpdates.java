@@ -32,7 +32,8 @@ public final class SelectionUpdates {
 
     private static final String IS_DECLINED = """
         status = {task.compensated}
-        AND payment_flags & ({flag.ignored} | {flag.not_selected} | {flag.voided}) = ({flag.ignored} | {flag.not_selected})
+        AND payment_flags & ({flag.ignored} | {flag.not_selected}) = ({flag.ignored} | {flag.not_selected})
+        AND payment_flags & ({flag.voided} | {flag.original_format}) <> {flag.voided}
         """;
 
     private static final MultiRowSql DECLINED = MultiRowSql.of(
@@ -40,7 +41,7 @@ public final class SelectionUpdates {
 
     /**
      * A task whose payload has expired still delivers its entry. A webhook for an unchanged shop is booked again first,
-     * since an operator may have moved its payment while it was declined.
+     * since an operator may have voided it or moved its payment while it was declined.
      */
     private static final String SELECT = """
         UPDATE async_task

@@ -218,6 +218,8 @@ class MoneySimulationTest {
         a void is undone in a shop that has declined the payment | CHECKOUT | BESIDE_PLUGIN | ADDITIONAL_MISTYPED | SEND_HELD 476550, SEND 647824, VOID 790665, DELIVER_ALL, VOID 935601, UNDO_VOID 49969
         so does one that was renamed before and after | CHECKOUT | HTTP | MAIN_MISTYPED | SEND 776857, RENAME_ROUTE, CLAIM 3, RENAME_ROUTE
         a route selects under a name that no task has | RUNNING_TOTALS | NARROW | MAIN_MISTYPED | SEND_UNBOOKED 847499, SEND_BATCH 441508, SEND 980850, RENAME_ROUTE, CHANGE_SELECT, CHANGE_SELECT, RENAME_ROUTE, DELIVER_ALL
+        a declined webhook is voided before the route selects a moved payment | CHECKOUT | BESIDE_PLUGIN | ADDITIONAL_MISTYPED | SEND 236265, CHANGE_SELECT, VOID 760944, ASSIGN 986081
+        a void is undone after the route that declined it was removed | PARTIAL_CAPTURE | HTTP | ADDITIONAL | SEND 332262, VOID 211445, DELIVER_ALL, UNDO_VOID 260130, TOGGLE_ADDITIONAL_ROUTE
         a renamed route selects what it had declined | RUNNING_TOTALS | PLUGIN | MAIN_MISTYPED | SEND_BATCH 53175, RENAME_ROUTE
         a declined webhook outlasts the provider's correction | CHECKOUT | PLUGIN | MAIN_MISTYPED | SEND_BATCH 883543, CLAIM 167196, SEND_BATCH 1016792, CLAIM 237235, SEND 433328
         a declined webhook is selected after a move | FAILED_CAPTURE | BESIDE_PLUGIN | ADDITIONAL | SEND 307505, ASSIGN 818405, DELIVER_ALL 543149
@@ -247,6 +249,8 @@ class MoneySimulationTest {
         an event is held at one account and resolved at the other | RUNNING_TOTALS | HTTP | true | SEND_HELD 348787, SEND_ELSEWHERE 121345, RESOLVE 175372, BOOK_DUE
         a voided event expires before its batch is forwarded | SUBSCRIPTION | PLUGIN | true | SEND_BATCH 385111, VOID 339068, EXPIRE
         an authorisation overwrites the capture that a shop has by hand | PARTIAL_CAPTURE | PLUGIN | false | MISTYPE 69012, SEND 246414, ANSWER 1021174
+        a batch is forwarded in a crash, and its sender is voided | SUBSCRIPTION | BESIDE_PLUGIN | true | SEND_BATCH 190267, BOOK_QUEUE 647762, VOID 485528, BOOK_DUE, VOID 717692, FOLLOW_ADVICE, REVOKE_KEY, CRASH 742662
+        a lost record of two accounts whose events name no order | RUNNING_TOTALS | PLUGIN | false | SEND_ELSEWHERE 985074, SEND 797247, REBUILD 171053
         a lost record of two accounts is rebuilt as one | TWO_STAGES | PLUGIN | false | SEND 830986, SEND_ELSEWHERE 896485, SEND_UNBOOKED 559304, SEND 764489, REBUILD 203337
         a route is renamed while the second account's copy is queued | PARTIAL_CAPTURE | PLUGIN | false | SEND_ELSEWHERE 817251, EXPIRE 162898, SEND 82932, SEND_ELSEWHERE 493875, RENAME_ROUTE 450386
         the same for a saga | RUNNING_TOTALS | SAGA | true | SEND_HELD 1047301, SEND_ELSEWHERE 11811, EXPIRE 997764, SEND_UNBOOKED 328436, SEND 1014478, SEND_ELSEWHERE 772638, RENAME_ROUTE 452626

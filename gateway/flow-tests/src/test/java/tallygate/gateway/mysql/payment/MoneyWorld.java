@@ -98,7 +98,8 @@ final class MoneyWorld {
             EnumSet.of(SimulatedRoutes.Kind.HTTP, SimulatedRoutes.Kind.BESIDE_PLUGIN);
 
     private static final Pattern ENTRY_KEY = Pattern.compile("\\((" + ACCOUNT + "2?:[^)]+)\\)");
-    private static final Pattern STATED = Pattern.compile("(?:EUR (\\S+)|nothing) on order (\\S*) " + ENTRY_KEY);
+    private static final Pattern STATED =
+            Pattern.compile("(?:EUR (\\S+)|none of this money) on order (\\S*) " + ENTRY_KEY);
     private static final Pattern BATCH_SENDER = Pattern.compile("Once delivery (\\d+) has ended");
     private static final String OLDER_RECORD = "DELETE FROM payment; INSERT INTO payment SELECT * FROM dumped_payment";
     private static final String OLDER_ROWS =
@@ -744,8 +745,19 @@ final class MoneyWorld {
         }
     }
 
+    /** An undo on a task that has not had its first booking is unknown to the others, which refuse a new void. */
     private void voidMovement(TaskRow task) {
-        approvals.request(new OperatorAction.VoidEvent(task.id()), OPERATOR, "simulated");
+        try {
+            approvals.request(new OperatorAction.VoidEvent(task.id()), OPERATOR, "simulated");
+        } catch (StoreException e) {
+            if (tasks(other -> other.payment().booking().isRestored()
+                            && other.payment().booking().awaitsBooking())
+                    .isEmpty()) {
+                throw e;
+            }
+            assertThat(e).hasMessageContaining("is already voided; nothing was done");
+            return;
+        }
         voided.add(movement(task));
         isCorrected = true;
     }

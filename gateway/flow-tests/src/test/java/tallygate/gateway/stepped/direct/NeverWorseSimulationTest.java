@@ -126,7 +126,8 @@ class NeverWorseSimulationTest {
                 account.begin(0);
                 endpoints.append(account.endpoint());
                 ownRoutes.append(route(history)).append(account.probe());
-                statements.append("  %s: { format: stripe, recover: statement }\n".formatted(history.account()));
+                statements.append(
+                        "  %s: { format: stripe, recover: statement, fetch: 'off' }\n".formatted(history.account()));
             }
             gateway.writeConfig("" + endpoints + ownRoutes + statements);
             gateway.restart();

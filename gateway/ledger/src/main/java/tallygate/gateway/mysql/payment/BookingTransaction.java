@@ -417,6 +417,7 @@ final class BookingTransaction {
                         .map(FollowUp::id)
                         .toList());
         report(tools);
+        BatchEnds.reportForEndedSenders(session, tools.discrepancies().opener(), booked);
         new RefundedCopies(session, tools.discrepancies(), booked).review();
         MySqlGapReports.write(session, results);
         UndeliveredMovements.scheduleBalances(session, context, booked);

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.ledger.Report;
@@ -108,7 +109,7 @@ final class LedgerHistory {
         return find(
                 session,
                 OF_ALL,
-                tasks.stream().map(task -> task.event().account()).collect(Collectors.toSet()),
+                tasks.stream().map(task -> task.event().account()).collect(Collectors.toSet())::contains,
                 tasks.stream()
                         .map(task -> task.event().transactionId())
                         .filter(id -> !id.isEmpty())
@@ -116,12 +117,21 @@ final class LedgerHistory {
                 List.of());
     }
 
+    /** The tasks of any version and account that name the payments of these. */
+    static Set<TaskId> atAnyAccount(JdbcSession session, Collection<PaymentTask> tasks) throws SQLException {
+        List<String> ids = tasks.stream()
+                .flatMap(task -> task.fact().ids().stream().limit(1))
+                .distinct()
+                .toList();
+        return find(session, OF_ALL, _ -> true, ids, List.of());
+    }
+
     /** The tasks of any version that name this key of a payment. */
     static Set<TaskId> allNaming(JdbcSession session, String account, String key) throws SQLException {
         List<String> effectKeys = key.startsWith("#") ? List.of(account + ":" + key.substring(1)) : List.of();
         // A task that names no payment and does not carry its effect has only that effect's reference.
         List<String> ids = List.of(key, key.replaceFirst("^#[a-z-]+:", ""));
-        return find(session, OF_ALL, Set.of(account), ids, effectKeys);
+        return find(session, OF_ALL, account::equals, ids, effectKeys);
     }
 
     private static Set<TaskId> related(JdbcSession session, Lookups lookups, Collection<PaymentTask> tasks)
@@ -139,19 +149,19 @@ final class LedgerHistory {
                 }
             }
         }
-        return find(session, lookups, accounts, ids, effectKeys);
+        return find(session, lookups, accounts::contains, ids, effectKeys);
     }
 
     private static Set<TaskId> find(
             JdbcSession session,
             Lookups lookups,
-            Set<String> accounts,
+            Predicate<String> accounts,
             Collection<String> ids,
             Collection<String> effectKeys)
             throws SQLException {
         Set<TaskId> found = new HashSet<>();
         Row.Handler collect = row -> {
-            if (accounts.contains(EffectKeys.account(row.text("source")))) {
+            if (accounts.test(EffectKeys.account(row.text("source")))) {
                 found.add(new TaskId(row.getLong("id")));
             }
         };

@@ -103,6 +103,7 @@ public final class LedgerRebuild {
             Set<TaskId> candidates = ledger.candidates(known, tasks.values());
             candidates.addAll(known.taskIds());
             candidates.addAll(LedgerHistory.allRelated(session, tasks.values()));
+            candidates.addAll(LedgerHistory.atAnyAccount(session, tasks.values()));
             for (String key : keys) {
                 candidates.addAll(LedgerHistory.allNaming(session, EffectKeys.scope(key), EffectKeys.effect(key)));
             }

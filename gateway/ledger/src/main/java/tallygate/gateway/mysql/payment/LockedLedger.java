@@ -135,6 +135,9 @@ final class LockedLedger {
         log.difference(key, payment).ifPresent(details::add);
         PaymentCheck.lostHandBookings(payment, new HandBookings(session).ofAdjustments(List.of(payment)), Map.of())
                 .forEach(lost -> details.add(Sentence.of("check.adjustment-lost", lost.id())));
+        if (!details.isEmpty() && !payments.exists(key)) {
+            details.addFirst(Sentence.of("check.record-missing"));
+        }
         String named = !order.isEmpty() || payment.entries().isEmpty()
                 ? order
                 : payment.entries().getLast().order();

@@ -2,7 +2,6 @@ package tallygate.gateway.mysql.payment;
 
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,10 +12,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import tallygate.callback.PaymentEvent;
-import tallygate.gateway.mysql.encryption.BatchRequests;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.forwarding.Relatives;
-import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.SqlErrorClassifier;
 import tallygate.gateway.mysql.jdbc.Transactor;
@@ -28,15 +25,12 @@ import tallygate.gateway.payment.PaymentStore;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.TaskChange;
 import tallygate.gateway.payment.hand.PlannedPayment;
-import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.Lease;
-import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
-import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskStatus;
 
 /**
@@ -64,16 +58,6 @@ public final class MySqlPaymentStore implements PaymentStore {
     private static final String BATCH_SENDER = """
         SELECT t.id, t.status FROM batch_delivery d JOIN async_task t ON t.id = d.task_id WHERE d.batch_id = ? AND d.route = ?
         """;
-
-    /** Reads the lane's ended tasks since the batch arrived, which are few, instead of all tasks of those minutes. */
-    private static final String UNREPORTED_ENDS = """
-        SELECT t.id FROM async_task t FORCE INDEX (k_due)
-         WHERE t.status = {task.compensated} AND t.lane = (SELECT s.lane FROM async_task s WHERE s.id = ?)
-           AND t.next_retry_time >= ? AND t.id BETWEEN ? AND ? AND t.payment_flags & %d = 0 AND LOCATE(?, t.payment_facts) > 0
-           AND NOT EXISTS (SELECT 1 FROM discrepancy d FORCE INDEX (k_order)
-                            WHERE d.biz_id = t.biz_id AND d.kind = ? AND d.status <> {discrepancy.resolved}
-                              AND d.reference LIKE CONCAT(t.route, ' %%') AND (t.biz_id <> '' OR d.task_id = t.id))
-        """.formatted(PaymentFlag.IGNORED.bit());
 
     private final Transactor database;
     private final BookingTransaction.Tools tools;
@@ -308,17 +292,6 @@ public final class MySqlPaymentStore implements PaymentStore {
 
     @Override
     public List<TaskId> unreportedEndsOfBatch(String batchId, TaskId sender) {
-        Instant from = TaskIds.instantOf(sender).minus(BatchRequests.SEARCH_WINDOW);
-        Instant until = TaskIds.instantOf(sender).plus(BatchRequests.SEARCH_WINDOW);
-        return database.list(
-                "find ended tasks of batch",
-                row -> new TaskId(row.getLong("id")),
-                UNREPORTED_ENDS,
-                sender,
-                from,
-                TaskIds.firstOf(from),
-                TaskIds.firstOf(until),
-                IdColumns.column(batchId),
-                LedgerFindings.UNDELIVERED);
+        return database.read("find ended tasks of batch", session -> BatchEnds.unreported(session, batchId, sender));
     }
 }

@@ -13,7 +13,6 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.NoteColumns;
 import tallygate.gateway.mysql.jdbc.Row;
-import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.query.LoggedCorrection;
 import tallygate.gateway.payment.query.LoggedCorrection.Author;
 import tallygate.gateway.task.TaskId;
@@ -49,7 +48,9 @@ final class OrderCorrections {
         List<String> roots = keys.stream()
                 .map(payments::root)
                 .distinct()
-                .filter(root -> payments.intact(root).filter(Payment::isDecided).isPresent())
+                .filter(root -> payments.intact(root)
+                        .filter(payment -> payments.exists(root) && !payment.isDecided())
+                        .isEmpty())
                 .toList();
         var log = new PaymentLog(session);
         log.load(roots);

@@ -126,7 +126,7 @@ final class DeliveryCheck {
                 .map(task -> switch (decisions.getOrDefault(task, DeliveryDecision.NONE)) {
                     case NONE, HELD, BY_HAND -> Told.YES;
                     case STOPPED -> Told.MAYBE;
-                    case UNSENT -> Told.NO;
+                    case UNSENT, DECLINED -> Told.NO;
                 })
                 .orElse(Told.NO);
         return told != Told.YES && isLeftToOperator(key) ? Told.LEFT_TO_OPERATOR : told;

@@ -101,8 +101,14 @@ public final class BookingPlanner {
                         ? ShopComparison.withoutUnknowns(before, tasksById())
                         : before)
                 .baselines());
-        before.members().forEach(member -> members.put(member.task(), member));
+        // A task that is still held says so again below, and one that has expired is held no longer.
+        before.members()
+                .forEach(member -> members.put(
+                        member.task(),
+                        member.decision() == DeliveryDecision.HELD ? member.with(DeliveryDecision.NONE) : member));
         answered.carriers().forEach(carrier -> carriersOf(carrier.scope()).put(carrier.key(), carrier));
+        this.tasks.forEach(task -> members.computeIfPresent(
+                task.id(), (_, member) -> member.with(DeliveryDecision.of(task, member.decision()))));
         this.tasks.forEach(this::admit);
         facts.doubtTotals(this.tasks);
         if (members.size() > TASKS_MAX) {
@@ -164,9 +170,8 @@ public final class BookingPlanner {
         boolean isShared =
                 facts.all().stream().anyMatch(fact -> !task.accounts().contains(fact.account()));
         var member = Member.of(task, task.event().id(), isShared);
-        boolean isNew = !members.containsKey(task.id());
-        Member known = members.getOrDefault(task.id(), member);
-        members.put(task.id(), known.with(DeliveryDecision.of(task, known.decision())));
+        boolean isNew =
+                members.putIfAbsent(task.id(), member.with(DeliveryDecision.of(task, DeliveryDecision.NONE))) == null;
         facts.update(task, members.values());
         String key = task.booking().effectKey();
         if (isNew) {

@@ -236,7 +236,7 @@ final class CorrectionPlanner {
             payment.deliver(Purpose.DECLINED, entry, route, null);
             return;
         }
-        if (route.isPlugin() && ShopComparison.hasDeclined(route.drafts.stream().map(draft -> draft.task))) {
+        if (route.isPlugin() && ShopComparison.hasDeclined(route.tasks())) {
             return;
         }
         route.leaveToOperator(entry.key());

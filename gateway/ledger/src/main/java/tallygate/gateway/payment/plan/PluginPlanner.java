@@ -10,7 +10,6 @@ import tallygate.gateway.payment.ProvidersOrders;
 import tallygate.gateway.payment.ShopComparison;
 import tallygate.gateway.payment.ShopMovement;
 import tallygate.gateway.payment.TaskChange.Action;
-import tallygate.gateway.task.TaskState;
 import tallygate.gateway.task.TaskStatus;
 
 /**
@@ -63,13 +62,7 @@ final class PluginPlanner {
     private boolean awaitsSelection(TaskDraft draft) {
         return route.settings.hasSelect()
                 && draft.info().route().forwardsOriginal()
-                && route.drafts.stream().map(other -> other.task).noneMatch(PluginPlanner::wasSelected);
-    }
-
-    private static boolean wasSelected(PaymentTask task) {
-        boolean isBack = task.progress().trigger() == PaymentTask.Trigger.BOOKING_LANE
-                && !task.info().booking().awaitsBooking();
-        return isBack || task.state() == TaskState.DELIVERED || task.state() == TaskState.FAILED;
+                && route.tasks().stream().noneMatch(PaymentTask::wasSelected);
     }
 
     /** Call it once the carriers are chosen. */

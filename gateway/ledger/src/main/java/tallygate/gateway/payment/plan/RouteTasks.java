@@ -6,9 +6,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.payment.BookingContext;
+import tallygate.gateway.payment.DeliveryDecision;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.Payment.Carrier;
 import tallygate.gateway.payment.Payment.Member;
+import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.task.TaskId;
 
 /** One route's part of a payment during a booking: its tasks, and which of them carries which entry. */
@@ -66,9 +68,16 @@ final class RouteTasks {
         return isPassive && !scope.equals(Payment.IGNORED);
     }
 
-    /** Whether its {@code select} does not match the payment. */
+    List<PaymentTask> tasks() {
+        return drafts.stream().map(draft -> draft.task).toList();
+    }
+
+    /** Whether its {@code select} does not match the payment. A removed route cannot select it any more. */
     boolean hasDeclined() {
-        return drafts.stream().anyMatch(draft -> draft.task.info().route().isDeclinedBySelect());
+        return drafts.stream().anyMatch(draft -> draft.task.info().route().isDeclinedBySelect())
+                || (isRemoved
+                        && drafts.stream().anyMatch(draft -> draft.decision == DeliveryDecision.DECLINED)
+                        && carriers.values().stream().noneMatch(Carrier::reachesReceiver));
     }
 
     Optional<TaskId> carrierId(EffectKey key) {

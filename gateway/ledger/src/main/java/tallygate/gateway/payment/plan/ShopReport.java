@@ -39,8 +39,8 @@ public record ShopReport(DiscrepancyFinding finding, List<Baseline> baselines, L
                 movements,
                 task,
                 route,
-                newEntry.map(entry -> new Subject(entry.key().toString(), entry.order()))
-                        .orElseGet(() -> subject(payment, comparison, movements).numbered(payment)),
+                newEntry.map(entry -> entry.key().toString())
+                        .orElseGet(() -> numbered(payment, firstKey(payment, movements))),
                 false);
     }
 
@@ -50,7 +50,7 @@ public record ShopReport(DiscrepancyFinding finding, List<Baseline> baselines, L
      */
     public static ShopReport ofCheck(
             Payment payment, ShopComparison comparison, List<ShopMovement> movements, PaymentTask task) {
-        Subject subject = subject(payment, comparison, movements);
+        String key = firstKey(payment, movements);
         boolean isFirst = payment.baselines().stream()
                 .noneMatch(baseline -> baseline.scope().equals(task.scope())
                         && baseline.report().isPresent());
@@ -59,25 +59,22 @@ public record ShopReport(DiscrepancyFinding finding, List<Baseline> baselines, L
                 movements,
                 task,
                 task.event().route(),
-                isFirst ? subject : subject.numbered(payment),
+                isFirst ? key : numbered(payment, key),
                 movements.stream()
                         .anyMatch(movement -> comparison.baselines(movement).isEmpty()));
     }
 
-    private record Subject(String key, String order) {
-        /** Each report adds a record to the log. */
-        Subject numbered(Payment payment) {
-            return new Subject(key + " #" + (payment.logLength() + 1), order);
-        }
+    /** Each report adds a record to the log. */
+    private static String numbered(Payment payment, String key) {
+        return key + " #" + (payment.logLength() + 1);
     }
 
-    private static Subject subject(Payment payment, ShopComparison comparison, List<ShopMovement> movements) {
+    private static String firstKey(Payment payment, List<ShopMovement> movements) {
         return latestEntries(payment, movements).stream()
+                .map(Entry::key)
                 .findFirst()
-                .map(entry -> new Subject(entry.key().toString(), entry.order()))
-                .orElseGet(() -> new Subject(
-                        movements.getFirst().effects().getFirst().toString(),
-                        comparison.providersOrder(movements.getFirst())));
+                .orElse(movements.getFirst().effects().getFirst())
+                .toString();
     }
 
     /** The latest entry of each effect, if it moves money. */
@@ -94,7 +91,7 @@ public record ShopReport(DiscrepancyFinding finding, List<Baseline> baselines, L
             List<ShopMovement> changed,
             PaymentTask task,
             String route,
-            Subject subject,
+            String key,
             boolean wasMissed) {
         List<Baseline.Report> replaced = changed.stream()
                 .flatMap(movement -> reports(comparison, movement))
@@ -104,13 +101,14 @@ public record ShopReport(DiscrepancyFinding finding, List<Baseline> baselines, L
                 .filter(movement -> changed.contains(movement)
                         || reports(comparison, movement).anyMatch(replaced::contains))
                 .toList();
-        var report = new Baseline.Report(task.event().account(), route + " " + subject.key(), wasMissed);
+        var report = new Baseline.Report(task.event().account(), route + " " + key, wasMissed);
         Sentence statement = Sentence.clauses(movements.stream()
                 .flatMap(movement -> comparison.statement(movement).stream())
                 .toList());
+        // Its task is on the provider's order, so the pages of both orders show a report about a move.
         return new ShopReport(
                 finding(report, Sentence.of("ledger.shop-should-show", route, statement))
-                        .about(task.id().value(), subject.order()),
+                        .about(task.id().value(), comparison.order(changed.getFirst())),
                 movements.stream()
                         .flatMap(movement -> comparison.newBaselines(movement, Optional.of(report)).stream())
                         .toList(),

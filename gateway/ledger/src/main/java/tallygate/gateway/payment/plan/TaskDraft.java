@@ -30,6 +30,8 @@ final class TaskDraft {
     /** The ledger's version of the task's fact; for a task that the ledger created, one that is never admitted. */
     final Fact fact;
 
+    final DeliveryDecision decision;
+
     String order;
     String route;
     Action action = Action.KEEP;
@@ -38,7 +40,7 @@ final class TaskDraft {
     boolean isUndecided;
 
     private final Past past;
-    private final DeliveryDecision decision;
+
     private OptionalLong amountMinor;
     private String currency;
     private String effectKey;

@@ -231,7 +231,7 @@ class PaymentRebuilderTest {
             assertThatThrownBy(() -> rebuild(script.fixture, List.of(damage.split(" "))))
                     .as(damage)
                     .isInstanceOf(Refusal.class)
-                    .hasMessageContaining("no log says how")
+                    .hasMessageContaining("its log does not say how")
                     .hasMessageContaining("from a backup");
         }
     }

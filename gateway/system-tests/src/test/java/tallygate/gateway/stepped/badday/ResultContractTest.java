@@ -308,7 +308,7 @@ class ResultContractTest extends ResultRig {
         assertThat(gateway.stores().sagaAdmin().deadLetters(true, 10)).isEmpty();
         assertThat(console.brokenPages())
                 .as("only a distribution has the manual")
-                .allMatch(page -> page.matches("(/manual|.*/runbooks/.*) in (en|zh): 404"));
+                .allMatch(page -> page.matches("(/manual.*|.*/runbooks/.*) in (en|zh): 404"));
     }
 
     @ParameterizedTest

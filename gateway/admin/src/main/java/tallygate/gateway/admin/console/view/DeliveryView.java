@@ -79,7 +79,11 @@ public record DeliveryView(
             case "processing" -> context.text("order.processing", context.ago(task.nextAt()));
             case "failed" -> context.text("order.delivery-failed");
             case "success" -> context.text("order.delivered");
-            default -> context.text("order.resolved-cancelled-by-operator");
+            default ->
+                context.text(
+                        task.endReason().equals(Optional.of(TaskState.WITHDRAWN.word()))
+                                ? "order.withdrawn"
+                                : "order.resolved-cancelled-by-operator");
         };
     }
 
