@@ -164,8 +164,8 @@ public final class EntryRules {
     }
 
     /**
-     * Unique, because it names the effect and the number of its entries so far. That includes withdrawn entries that a
-     * rebuild could not restore.
+     * Unique, because it names the effect and the number of its entries so far. That includes withdrawn entries that an
+     * earlier release's rebuild could not restore.
      */
     private EffectKey correctionKey(String kind, EffectKey effect) {
         int number = 0;

@@ -34,7 +34,6 @@ import tallygate.gateway.task.TaskState;
  * It differs again when the ledger changes it, or when the shop gets another webhook that contradicts it.
  */
 public final class ShopComparison {
-
     /** What the shop knows of an event. Of an event's tasks, the one with the first of these counts. */
     private enum Told {
         HAS,

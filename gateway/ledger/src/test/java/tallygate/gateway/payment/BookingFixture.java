@@ -120,10 +120,12 @@ public final class BookingFixture implements BookingContext {
         return List.of();
     }
 
-    void configure(String route, String name, List<String> events, boolean isSaga, boolean sendsOriginal) {
+    void configure(
+            String route, String name, List<String> events, boolean isSaga, boolean sendsOriginal, boolean hasSelect) {
         routes.put(
                 route,
-                new Route(name, events, Duration.ofSeconds(60), Duration.ofSeconds(5), isSaga, sendsOriginal, false));
+                new Route(
+                        name, events, Duration.ofSeconds(60), Duration.ofSeconds(5), isSaga, sendsOriginal, hasSelect));
     }
 
     NewTask newTask(EventRouting.Routed routed) {
@@ -221,6 +223,18 @@ public final class BookingFixture implements BookingContext {
         assertThat(rows.values().stream().map(row -> row.booking.effectKey()).filter(key -> !key.isEmpty()))
                 .as("the unique index of effect keys")
                 .doesNotHaveDuplicates();
+    }
+
+    /** Leaves what version 0.12.0 stored. */
+    void forgetLog() {
+        log.clear();
+        payment = new Payment(
+                payment.facts(),
+                payment.entries(),
+                payment.members().stream()
+                        .map(member -> member.with(DeliveryDecision.NONE))
+                        .toList(),
+                payment.carriers());
     }
 
     public Payment replay() {

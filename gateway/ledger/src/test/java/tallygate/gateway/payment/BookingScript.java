@@ -72,6 +72,7 @@ public final class BookingScript {
                 case "remove" -> fixture.routes.remove(name);
                 case "event", "held", "recovered", "v0.1", "v0.2" -> receive(words.getFirst(), name, arguments);
                 case "adjust", "booked", "accept" -> bookByHand(words.getFirst(), name, arguments);
+                case "from" -> fixture.forgetLog();
                 case "same" -> fixture.byHand.answerSame(fixture.row(name));
                 default -> change(words.getFirst(), fixture.row(name), arguments);
             }
@@ -94,7 +95,7 @@ public final class BookingScript {
         List<String> events = values(settings, "events=");
         String name = values(settings, "name=").stream().findFirst().orElse(route);
         boolean isOriginal = settings.contains("original");
-        fixture.configure(route, name, events, settings.contains("saga"), isOriginal);
+        fixture.configure(route, name, events, settings.contains("saga"), isOriginal, settings.contains("select"));
         subscriptions.put(
                 route, new Subscription(name, new EventSelector(events), settings.contains("every-event"), isOriginal));
         received.putIfAbsent(route, new HashMap<>());
@@ -201,6 +202,11 @@ public final class BookingScript {
                 row.setInfo(row.info()
                         .withFlags(row.info().flags() | PaymentFlag.IGNORED.bit() | PaymentFlag.NOT_SELECTED.bit()));
                 row.setState(TaskStatus.COMPENSATED, WaitReason.NONE);
+            }
+            case "select" -> {
+                row.setInfo(row.info().route().withoutDecline());
+                row.setState(TaskStatus.PENDING, WaitReason.NONE);
+                row.trigger = Trigger.BOOKING_LANE;
             }
             case "hold" -> decide(row, TaskStatus.PENDING, WaitReason.HELD);
             case "suspect" -> {

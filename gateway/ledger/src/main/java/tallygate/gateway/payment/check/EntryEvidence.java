@@ -24,8 +24,8 @@ import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * Chooses the entries of a damaged payment that no log has. Its record and its rows each offer a version of an entry, and its tasks decide
- * between them.
+ * Chooses the entries of a damaged payment that no log has. Its record and its rows each offer a version of an entry,
+ * and its tasks decide between them.
  */
 final class EntryEvidence {
     /** An event that names no time is dated by its node's clock in memory, and by the database's in its row. */
@@ -176,7 +176,6 @@ final class EntryEvidence {
     }
 
     private static Entry told(EffectKey key, PaymentTask carrier, Balance balance) {
-
         Optional<Position> position = balance.positions().stream()
                 .filter(found -> found.effect().equals(key))
                 .findFirst();

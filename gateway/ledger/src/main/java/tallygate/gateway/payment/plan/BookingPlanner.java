@@ -64,7 +64,6 @@ public final class BookingPlanner {
     private final Set<TaskId> newTasks = new HashSet<>();
     private final Map<TaskId, PaymentInfo> carriedAssignments = new HashMap<>();
     private final Balance balance;
-
     private final List<Entry> entries;
     private final Map<EffectKey, Entry> standing;
     private final Map<String, Gap> gapsBefore;
@@ -128,7 +127,7 @@ public final class BookingPlanner {
 
     /**
      * Records an assignment on a subscription's later periods as if the operator had made it there too. They then keep
-     * their order when the earlier period is assigned again, and in a rebuild.
+     * their order when the earlier period is assigned again.
      */
     private void carryAssignments() {
         Map<String, Fact> carried = Subscriptions.carriedAssignments(facts.all(), before.entries());

@@ -36,7 +36,6 @@ import tallygate.gateway.task.TaskStatus;
  * A payment's facts, brought up to date with its tasks. An event counts once, however many routes have a task for it.
  */
 public final class FactSet {
-
     private final Map<String, Fact> facts = new LinkedHashMap<>();
 
     private final List<Fact> stored;
@@ -219,8 +218,8 @@ public final class FactSet {
                         && !restored.contains(task.event().id()))
                 .flatMap(task -> find(task.event().id()).stream())
                 .toList();
-        // In a rebuild every task of a voided movement is marked. They must become one void, so that one undo restores
-        // them all.
+        // Several stages of one movement can be voided before a booking. They must become one void, so that one undo
+        // restores them all.
         Comparator<Fact> widestFirst = Comparator.comparing(
                 fact -> marked.stream().anyMatch(other -> other.isSameMovement(fact) && !fact.isSameMovement(other)));
         for (Fact fact : marked.stream().sorted(widestFirst).toList()) {

@@ -40,7 +40,6 @@ final class TaskDraft {
     boolean isUndecided;
 
     private final Past past;
-
     private OptionalLong amountMinor;
     private String currency;
     private String effectKey;
