@@ -596,12 +596,19 @@ final class MoneyWorld {
         return damage;
     }
 
-    /** That version entered and reversed an event that was voided before it had an entry, which cannot be imitated. */
+    /**
+     * Two things cannot be imitated. That version entered and reversed an event that was voided before it had an entry,
+     * and it left a voided event of a batch to an operator even if the request had not been forwarded.
+     */
     private void upgrade() {
         if (column("SELECT state FROM payment WHERE state IS NOT NULL").stream()
-                .map(state -> PaymentCodec.decode(state.getBytes(StandardCharsets.UTF_8)))
-                .flatMap(stored -> stored.baselines().stream())
-                .allMatch(baseline -> baseline.entries() > 0)) {
+                        .map(state -> PaymentCodec.decode(state.getBytes(StandardCharsets.UTF_8)))
+                        .flatMap(stored -> stored.baselines().stream())
+                        .allMatch(baseline -> baseline.entries() > 0)
+                && tasks(task -> task.status() == TaskStatus.COMPENSATED
+                                && task.payment().route().forwardsOriginal()
+                                && !task.payment().batchId().isEmpty())
+                        .isEmpty()) {
             try {
                 LedgerDifferences.forgetLogs(sql::execute);
             } catch (SQLException e) {

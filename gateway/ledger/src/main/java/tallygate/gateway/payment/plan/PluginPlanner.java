@@ -57,10 +57,11 @@ final class PluginPlanner {
 
     /**
      * Only an attempt finds out whether the payment belongs to a shop with {@code select}. If it does, the webhook is
-     * not sent but comes back to booking.
+     * not sent but comes back to booking. One that the shop may have had already does not wait.
      */
     private boolean awaitsSelection(TaskDraft draft) {
         return route.settings.hasSelect()
+                && !draft.task.progress().isUncertain()
                 && draft.info().route().forwardsOriginal()
                 && route.tasks().stream().noneMatch(PaymentTask::wasSelected);
     }
