@@ -3,7 +3,6 @@ package tallygate.gateway.payment.query;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import tallygate.callback.Sentence;
 import tallygate.gateway.ledger.Entry;
@@ -28,11 +27,7 @@ public record LoggedCorrection(
         REJECTED,
         RESTORED,
         /** A later event, or an answer about a hand booking, has changed an amount or an order. */
-        FOLLOWED;
-
-        public String code() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        FOLLOWED
     }
 
     /** @param approver empty if no second user was needed */

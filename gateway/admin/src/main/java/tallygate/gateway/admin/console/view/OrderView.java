@@ -31,6 +31,16 @@ public record OrderView(
                 .toList();
     }
 
+    public static String headline(PageContext context, LoggedCorrection correction) {
+        return switch (correction.kind()) {
+            case MOVED -> context.text("order.correction.moved", context.truncate(correction.order(), 120));
+            case VOIDED -> context.text("order.correction.voided");
+            case REJECTED -> context.text("order.correction.rejected");
+            case RESTORED -> context.text("order.correction.restored");
+            case FOLLOWED -> context.text("order.correction.followed");
+        };
+    }
+
     /** Who has made the correction, who has approved it, and why. */
     public static String author(PageContext context, LoggedCorrection.Author author) {
         String reason = context.truncate(context.text(author.reason()), 600);
