@@ -101,7 +101,7 @@ class LeakedAccessTest {
     })
     void theConsoleDoesTheSame(boolean isReset, boolean withTokens, String named, String left) {
         assertThat(body(boss.get(isReset ? "/users" : "/tokens")))
-                .contains("name=\"withTokens\" required", "The " + (isReset ? 4 : 2) + " tokens made with it");
+                .contains("name=\"withTokens\" required", "the " + (isReset ? 4 : 2) + " tokens made with this");
 
         String page = body(boss.post(path(isReset), Map.of("withTokens", Boolean.toString(withTokens))));
 
