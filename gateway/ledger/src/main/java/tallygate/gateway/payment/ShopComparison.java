@@ -279,16 +279,24 @@ public final class ShopComparison {
         }
         String key = entries.isEmpty()
                 ? facts.getFirst().account() + ":" + movement.effects().getFirst()
-                : entries.getFirst().account() + ":" + entries.getFirst().effect();
-        return Stream.concat(
-                        empty.stream().map(order -> Sentence.of("ledger.nothing-on-order", order, key)),
-                        standing.stream()
-                                .map(entry -> Sentence.of(
-                                        "ledger.entry",
-                                        entry.amount().text(),
-                                        entry.order(),
-                                        entry.account() + ":" + entry.effect())))
-                .toList();
+                : publicKey(entries.getFirst());
+        List<Sentence> lines = new ArrayList<>();
+        empty.forEach(order -> lines.add(Sentence.of("ledger.nothing-on-order", order, key)));
+        // One of several refunds may be voided while their total stays.
+        entries.stream()
+                .filter(entry -> entry.isReversal()
+                        && !empty.contains(entry.order())
+                        && standing.stream().noneMatch(other -> other.effect().equals(entry.effect())))
+                .map(entry -> Sentence.of("ledger.nothing-on-order", entry.order(), publicKey(entry)))
+                .distinct()
+                .forEach(lines::add);
+        standing.forEach(entry ->
+                lines.add(Sentence.of("ledger.entry", entry.amount().text(), entry.order(), publicKey(entry))));
+        return lines;
+    }
+
+    private static String publicKey(Entry entry) {
+        return entry.account() + ":" + entry.effect();
     }
 
     public List<Baseline> baselines(ShopMovement movement) {

@@ -112,7 +112,6 @@ class ContradictionFlowTest {
         assertThat(gateway.column("SELECT status FROM async_task")).containsOnly("2");
         assertThat(shop.discrepancies()).containsExactly("correction-undelivered A");
         assertThat(gateway.command("payments", "show", "A").out())
-                .containsSubsequence(
-                        "net CNY 20.00", "CNY 10.00 on order A", "CNY 20.00 on order A", "-30.00 on order A");
+                .containsSubsequence("net CNY 20.00", "none of this money on order A", "-30.00 on order A");
     }
 }

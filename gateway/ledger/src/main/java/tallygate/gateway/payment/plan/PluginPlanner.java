@@ -98,7 +98,7 @@ final class PluginPlanner {
     private boolean changesReported(ShopMovement movement) {
         List<Entry> entries =
                 payment.entries().stream().filter(movement::includes).toList();
-        return entries.stream().anyMatch(payment::isNew)
+        return entries.stream().anyMatch(entry -> payment.isNew(entry) && !route.isLeftToOperator(entry.key()))
                 && entries.stream().anyMatch(entry -> route.isLeftToOperator(entry.key()));
     }
 }
