@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static tallygate.gateway.ledger.FactBuilder.effect;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -53,5 +55,27 @@ class DisputeRoundsTest {
                         .mapToLong(entry -> entry.amount().minor())
                         .sum())
                 .isEqualTo(net);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"*, 1", "c1, 0"})
+    void aChargebackWithANewIdEndsOnlyTheRoundOfAReversalThatNamesAny(String reversed, int newRounds) {
+        List<Fact> facts = Stream.of(
+                        effect("charged-back:c1", 100).at(1),
+                        effect("chargeback-reversed:d", 100)
+                                .reverses("charged-back:" + reversed)
+                                .at(2),
+                        effect("charged-back:c2", 100).at(3),
+                        effect("chargeback-reversed:d", 100)
+                                .id("again")
+                                .reverses("charged-back:" + reversed)
+                                .at(4))
+                .map(fact -> fact.basis(Report.Basis.LATEST_STATE).build())
+                .toList();
+
+        assertThat(DisputeRounds.renumbered(facts))
+                .extracting(fact ->
+                        fact.eventId() + " " + fact.report().orElseThrow().effect())
+                .isEqualTo(Collections.nCopies(newRounds, "again chargeback-reversed:d:round-2"));
     }
 }

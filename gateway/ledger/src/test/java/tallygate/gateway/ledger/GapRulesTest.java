@@ -206,4 +206,21 @@ class GapRulesTest {
         assertThat(gaps(effect("refunded:s", 100), voided)).isEmpty();
         assertThat(gaps(effect("paid:r", 1000), refund, voided)).isEmpty();
     }
+
+    @Test
+    void aCollectedTotalThatFallsIsAGapUntilAnOperatorAdjustsThePayment() {
+        FactBuilder first =
+                effect("captured:1", 500).basis(Report.Basis.RUNNING_TOTAL).at(1);
+        FactBuilder second =
+                effect("captured:2", 300).basis(Report.Basis.RUNNING_TOTAL).at(2);
+        FactBuilder adjustment =
+                effect("refunded:h", 200).id(Fact.ADJUSTMENT_PREFIX + "h").source(Fact.Source.RECOVERED);
+
+        assertThat(gaps(first, second)).containsExactly("captured:2 LOWERED_TOTAL");
+        assertThat(gaps(first, second, adjustment)).isEmpty();
+        assertThat(gaps(first, second.at(0))).isEmpty();
+        assertThat(gaps(first, second.at(2).amount(500, "EUR"), paid())).isEmpty();
+        assertThat(gaps(first.basis(Report.Basis.INCREMENT), second.amount(300, "EUR")))
+                .isEmpty();
+    }
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SubscriptionsTest {
@@ -199,5 +200,36 @@ class SubscriptionsTest {
                 .flatMap(period -> Subscriptions.claimsFor(period, periods, List.of(checkout)))
                 .map(claim -> claim.reference().order())
                 .containsExactly("B", "A", "A");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"subscription:s, true", "in_1, true", "ch_1, false"})
+    void aSubscriptionOrAnInvoiceMakesAPaymentRecurring(String id, boolean isRecurring) {
+        assertThat(Subscriptions.isRecurring(List.of("pi_1", id))).isEqualTo(isRecurring);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "invoice, invoice.paid, true",
+        "payment, BILLING.SUBSCRIPTION.ACTIVATED, true",
+        "payment, PAYMENT.SALE.COMPLETED, true",
+        "payment, PAYMENT.CAPTURE.COMPLETED, false"
+    })
+    void anEventsTypeTellsWhetherItMayRecur(String bizType, String eventType, boolean mayRecur) {
+        assertThat(Subscriptions.mayRecur(bizType, eventType)).isEqualTo(mayRecur);
+    }
+
+    @Test
+    void aSubscriptionBeganEarlierUnlessAWebhookHasReportedItsStart() {
+        FactBuilder start = effect("paid:0", 500).ids("0", "subscription:s", "subscription:start:s");
+        Fact lookedUp = start.order("A", OrderReference.Tier.PAYMENT, Subscriptions.INHERITED_RANK)
+                .build();
+        Fact beforeOpening = start.order("A").source(Fact.Source.OPENING).build();
+
+        assertThat(Subscriptions.beganEarlier(List.of(invoice))).isTrue();
+        assertThat(Subscriptions.beganEarlier(List.of(lookedUp, invoice))).isTrue();
+        assertThat(Subscriptions.beganEarlier(List.of(beforeOpening, invoice))).isTrue();
+        assertThat(Subscriptions.beganEarlier(List.of(checkout, invoice))).isFalse();
+        assertThat(Subscriptions.beganEarlier(List.of(first))).isFalse();
     }
 }

@@ -105,6 +105,10 @@ public final class BookingFixture implements BookingContext {
     public final List<LogRecord> log = new ArrayList<>();
     public final List<DiscrepancyFinding> findings = new ArrayList<>();
     public Payment payment = Payment.EMPTY;
+    String provider = "stripe";
+
+    /** Whether the last booking needed the payment's stored tasks. */
+    public boolean hasReadAllTasks;
 
     private final Map<TaskId, String> names = new HashMap<>();
     private long lastId;
@@ -133,7 +137,7 @@ public final class BookingFixture implements BookingContext {
                 nextId(),
                 routed.source(),
                 "shop",
-                "stripe",
+                provider,
                 routed.route(),
                 routed.event(),
                 routed.effectKey(),
@@ -193,9 +197,8 @@ public final class BookingFixture implements BookingContext {
                 .toList();
         // Newest first, because the planner must not depend on the order in which rows are read.
         var planner = new BookingPlanner(payment, due.reversed(), answered, this, this::nextId);
-        return (planner.needsAllTasks()
-                        ? new BookingPlanner(payment, all.reversed(), answered, this, this::nextId)
-                        : planner)
+        hasReadAllTasks = planner.needsAllTasks();
+        return (hasReadAllTasks ? new BookingPlanner(payment, all.reversed(), answered, this, this::nextId) : planner)
                 .plan();
     }
 

@@ -69,6 +69,7 @@ public final class BookingScript {
             List<String> arguments = words.subList(2, words.size());
             switch (words.getFirst()) {
                 case "route" -> configure(name, arguments);
+                case "provider" -> fixture.provider = name;
                 case "remove" -> fixture.routes.remove(name);
                 case "event", "held", "recovered", "v0.1", "v0.2" -> receive(words.getFirst(), name, arguments);
                 case "adjust", "booked", "accept" -> bookByHand(words.getFirst(), name, arguments);
@@ -169,6 +170,7 @@ public final class BookingScript {
                 case "total" -> event.basis(PaymentFacts.Basis.RUNNING_TOTAL);
                 case "reverses" -> event.reverses(option[1]);
                 case "payment" -> event.ids(option[1]).transaction(option[1]);
+                case "ids" -> event.ids(option[1].split("\\+", -1));
                 case "rank" -> event.rank(Integer.parseInt(option[1]));
                 case "provisional" -> event.rank(PaymentFacts.PROVISIONAL_RANK);
                 case "test" -> event.mode(PaymentFacts.Mode.TEST);

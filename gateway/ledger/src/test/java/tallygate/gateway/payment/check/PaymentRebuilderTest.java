@@ -344,4 +344,48 @@ class PaymentRebuilderTest {
                         "")))
                 .orElse(fact);
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "event p paid:p 100 A, event q paid:p 100 A",
+                "route audit, event p paid:p 100 A, event q paid:p 100 A, event r refunded:1 7; settle",
+                "route main every-event, event p paid:p 100 A, event q paid:p 100 A; settle",
+                "provider alipay, event t refunded:1 50 A total",
+                "event p paid:p 100 A, event f refund-reversed:1 7 reverses=refunded:1; settle"
+            })
+    void aPaymentWithoutDecisionsComesBackWholeFromItsTasks(String history) throws Refusal {
+        var script = new BookingScript(true);
+        Stream.of(history.split("; ")).forEach(script::run);
+        Payment intact = script.fixture.payment;
+
+        Payment rebuilt = rebuild(script.fixture, List.of("record", "rows"));
+
+        assertThat(rebuilt.facts()).containsExactlyInAnyOrderElementsOf(intact.facts());
+        assertThat(rebuilt.entries()).containsExactlyInAnyOrderElementsOf(intact.entries());
+        assertThat(rebuilt.carriers()).containsExactlyInAnyOrderElementsOf(intact.carriers());
+    }
+
+    @Test
+    void aLostRecordIsRefusedIfOnlyItHadAnEventWhoseTaskShouldExist() {
+        var script = new BookingScript(true);
+        Stream.of("event p paid:p 100 A, event r refunded:1 7", "settle").forEach(script::run);
+        List<PaymentTask> tasks = List.of(script.fixture.row("p").read());
+        var rebuilder =
+                new PaymentRebuilder(Payment.EMPTY, Payment.EMPTY, StoredEntry.of(script.fixture.payment), tasks, 0);
+
+        assertThatThrownBy(rebuilder::rebuild).isInstanceOf(Refusal.class).hasMessageContaining("refunded:1");
+    }
+
+    @Test
+    void recordsDifferIfEitherHasMoreThanTheOther() {
+        var script = new BookingScript(true);
+        script.run("event p paid:p 100 A");
+        Payment paid = script.fixture.payment;
+
+        assertThat(LogRecord.areSame(paid, paid.withLogLength(3))).isTrue();
+        assertThat(LogRecord.areSame(paid, Payment.EMPTY)).isFalse();
+        assertThat(LogRecord.areSame(Payment.EMPTY, paid)).isFalse();
+        assertThat(LogRecord.of(new LogRecord.Link("p", 1)).isEmpty()).isFalse();
+    }
 }
