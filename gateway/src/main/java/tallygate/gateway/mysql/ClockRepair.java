@@ -67,6 +67,7 @@ public final class ClockRepair {
             keepDelay("order_question", "next_ask_time"),
             keepDelay("order_question_account", "next_turn_time"),
             endIfBeyond("order_question_merchant", "next_ask_time", Duration.ofMinutes(2)),
+            endIfBeyond("payment_check", "due_at", Duration.ofMinutes(2)),
             keepDelay("provider_question", "next_ask_time").where("status = {inquiry.open}"));
 
     private static final String SURVEY = ALWAYS.stream()
