@@ -2,9 +2,22 @@ package tallygate.callback;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** The result of one handler attempt. */
 public sealed interface Outcome {
+    /** The same outcome with its error changed, if it has one. */
+    default Outcome mapError(UnaryOperator<Sentence> change) {
+        return switch (this) {
+            case Done _ -> this;
+            case Retry retry -> new Retry(change.apply(retry.error()), retry.notBefore());
+            case Misconfigured(Sentence error) -> new Misconfigured(change.apply(error));
+            case Unknown unknown -> new Unknown(change.apply(unknown.error()), unknown.notBefore());
+            case Park park -> new Park(change.apply(park.reason()), park.delay(), park.statusUrl());
+            case Permanent(Sentence error) -> new Permanent(change.apply(error));
+        };
+    }
+
     /**
      * The effect is applied (or had been applied before).
      *

@@ -126,6 +126,19 @@ public record Sentence(String key, String text, List<Sentence> arguments, Cause 
                 cause);
     }
 
+    /** Replaces each part with this key. Causes stay. */
+    Sentence mapParts(String partKey, UnaryOperator<Sentence> change) {
+        return key.equals(partKey)
+                ? change.apply(this).causedBy(cause)
+                : new Sentence(
+                        key,
+                        text,
+                        arguments.stream()
+                                .map(argument -> argument.mapParts(partKey, change))
+                                .toList(),
+                        cause);
+    }
+
     public String in(Language language) {
         List<String> values =
                 arguments.stream().map(argument -> argument.in(language)).toList();

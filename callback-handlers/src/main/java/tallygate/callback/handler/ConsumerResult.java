@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import tallygate.callback.Outcome;
 import tallygate.callback.Sentence;
+import tallygate.callback.ShopReason;
 
 /**
  * A message on the result queue: a JSON object with {@code taskId}, {@code resultToken} and {@code result}, or
@@ -66,7 +67,7 @@ sealed interface ConsumerResult {
 
     private static Optional<Outcome> outcome(Map<String, String> fields) {
         Sentence error = Optional.ofNullable(fields.get("error"))
-                .map(Sentence::verbatim)
+                .map(ShopReason::of)
                 .orElse(Sentence.of("outcome.consumer-silent"));
         return switch (fields.getOrDefault("result", "")) {
             case "done" -> Optional.of(new Outcome.Done("reported by the consumer"));

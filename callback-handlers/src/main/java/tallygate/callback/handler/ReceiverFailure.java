@@ -4,13 +4,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import tallygate.callback.Outcome;
 import tallygate.callback.Sentence;
+import tallygate.callback.ShopReason;
 import tallygate.callback.outbound.Called;
 import tallygate.callback.provider.read.JsonReader;
 
 /** Reads the header with which a receiver or a participant says that its failure must not be retried. */
 public final class ReceiverFailure {
     private static final String HEADER = "Tallygate-Failure";
-    private static final int REASON_CHARS_MAX = 200;
 
     private ReceiverFailure() {}
 
@@ -29,8 +29,8 @@ public final class ReceiverFailure {
         }
         String reason = JsonReader.readOrNothing(new String(answer.body(), StandardCharsets.UTF_8))
                 .scalarAt("/reason");
-        return Optional.of(new Outcome.Permanent(Sentence.of(
-                "outcome.receiver-refused.quote", reason.substring(0, Math.min(REASON_CHARS_MAX, reason.length())))));
+        return Optional.of(
+                new Outcome.Permanent(Sentence.of("outcome.receiver-refused.quote", ShopReason.shortened(reason))));
     }
 
     private static boolean says(Called.Answered answer, String word) {

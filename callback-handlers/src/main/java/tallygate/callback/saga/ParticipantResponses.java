@@ -7,6 +7,7 @@ import java.util.Optional;
 import tallygate.callback.Cause;
 import tallygate.callback.HtmlPage;
 import tallygate.callback.Sentence;
+import tallygate.callback.ShopReason;
 import tallygate.callback.handler.ErrorBody;
 import tallygate.callback.handler.HttpConfig;
 import tallygate.callback.outbound.Called;
@@ -108,7 +109,7 @@ final class ParticipantResponses {
         String reason = JsonReader.readOrNothing(Decoding.utf8(answer.body())).scalarAt("/reason");
         return reason.isEmpty()
                 ? description
-                : description.append(Sentence.verbatim(" " + reason.substring(0, Math.min(200, reason.length()))));
+                : description.append(Sentence.verbatim(" ")).append(ShopReason.shortened(reason));
     }
 
     private static Duration retryAfter(Called.Answered answer) {
@@ -156,7 +157,7 @@ final class ParticipantResponses {
             case "done", "compensated" ->
                 new Reply.Done(JsonWriter.write(
                         answer.members().getOrDefault("result", new JsonValue.Fields(new LinkedHashMap<>()))));
-            case "failed", "refused" -> new Reply.Failed(Sentence.verbatim(answer.scalarAt("/reason")), "");
+            case "failed", "refused" -> new Reply.Failed(ShopReason.of(answer.scalarAt("/reason")), "");
             case "running" -> new Reply.Accepted("", pollInterval);
             case "unknown" -> new Reply.NotSeen();
             default -> new Reply.Unknown(Sentence.of("outcome.status-unknown"));

@@ -1,11 +1,22 @@
 package tallygate.callback.saga;
 
 import java.time.Duration;
+import java.util.function.UnaryOperator;
 import tallygate.callback.Cause;
 import tallygate.callback.Sentence;
 
 /** The result of calling a saga participant, or of querying it for a step's status. */
 public sealed interface Reply {
+    /** The same reply with its error changed, if it has one. */
+    default Reply mapError(UnaryOperator<Sentence> change) {
+        return switch (this) {
+            case Done _, Accepted _, NotSeen _ -> this;
+            case Failed(Sentence why, String response) -> new Failed(change.apply(why), response);
+            case Later(Sentence why, Duration notBefore) -> new Later(change.apply(why), notBefore);
+            case Unknown(Sentence why) -> new Unknown(change.apply(why));
+        };
+    }
+
     /**
      * The step succeeded.
      *

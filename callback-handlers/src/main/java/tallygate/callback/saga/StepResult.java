@@ -3,6 +3,7 @@ package tallygate.callback.saga;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import tallygate.callback.Sentence;
+import tallygate.callback.ShopReason;
 import tallygate.callback.handler.ResultTokens;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
@@ -15,7 +16,6 @@ import tallygate.callback.provider.read.UnreadableException;
  */
 sealed interface StepResult {
     int BYTES_MAX = 64 * 1024;
-    int REASON_MAX = 200;
 
     /**
      * A step or a compensation has ended.
@@ -51,9 +51,7 @@ sealed interface StepResult {
         String token = json.scalarAt("/" + ResultTokens.FIELD);
         JsonValue response = json.members().getOrDefault("response", new JsonValue.Fields(new LinkedHashMap<>()));
         String given = json.scalarAt(json.scalarAt("/reason").isEmpty() ? "/error" : "/reason");
-        Sentence reason = given.isEmpty()
-                ? Sentence.of("outcome.participant-silent")
-                : Sentence.verbatim(given.substring(0, Math.min(REASON_MAX, given.length())));
+        Sentence reason = given.isEmpty() ? Sentence.of("outcome.participant-silent") : ShopReason.shortened(given);
         return switch (json.scalarAt("/result")) {
             case "done" -> new Ended(request, token, new Reply.Done(JsonWriter.write(response)));
             case "failed" -> new Ended(request, token, new Reply.Failed(reason, JsonWriter.write(response)));

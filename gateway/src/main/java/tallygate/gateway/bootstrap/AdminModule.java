@@ -307,6 +307,7 @@ public final class AdminModule {
                 stores.idempotency(),
                 views::problem,
                 pendingForms,
+                stores.reasons()::decrypt,
                 config().database().poolSize(),
                 runtime.nanos());
     }

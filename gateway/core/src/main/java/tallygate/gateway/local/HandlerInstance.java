@@ -17,6 +17,7 @@ import tallygate.callback.Cause;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
 import tallygate.callback.Sentence;
+import tallygate.callback.ShopReason;
 import tallygate.callback.handler.DeliveryPreview;
 import tallygate.callback.receiver.CallbackHandler;
 import tallygate.callback.receiver.DeliveryRefusedException;
@@ -200,7 +201,7 @@ final class HandlerInstance {
             return opened.handle(event, context) ? DONE : TOO_EARLY;
         } catch (DeliveryRefusedException e) {
             call.record(e);
-            return new Outcome.Permanent(Sentence.of("outcome.handler-refused.quote", text.reason(e)));
+            return new Outcome.Permanent(Sentence.of("outcome.handler-refused.quote", ShopReason.of(text.reason(e))));
         } catch (Throwable e) {
             call.record(e);
             return failed(call, "outcome.handler-threw.quote", e);

@@ -54,6 +54,7 @@ public class RealRig implements StoreRig, AutoCloseable {
             "order_question_merchant",
             "response_form",
             "doubted_response",
+            "shop_reason",
             "told_order",
             "order_check",
             "endpoint_hour",

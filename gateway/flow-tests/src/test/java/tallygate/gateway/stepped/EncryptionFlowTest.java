@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,6 +16,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.callback.ShopReason;
 import tallygate.gateway.mysql.RootSql;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.stepped.StubReceiver.Reply;
@@ -68,6 +72,7 @@ class EncryptionFlowTest {
     Path folder;
 
     private SteppedGateway gateway;
+    private String reason;
 
     @AfterEach
     void stop() throws Exception {
@@ -79,23 +84,20 @@ class EncryptionFlowTest {
     }
 
     private void useEveryFeature(String config) throws Exception {
+        // Without a key, an error quotes the shop's reason for good, and only addresses are masked.
+        reason = "no mailbox " + ADDRESS + (config.equals(SHOP) ? "" : " for " + NAME);
+        String refusal = "{\"reason\":\"" + reason + "\",\"to\":" + BODY + "}";
         gateway = new SteppedGateway(folder, config);
         StubReceiver shop = gateway.receiver();
         shop.respond("/steps/label", _ -> Reply.json(BODY));
         shop.respond("/steps/later", 503);
         shop.respond(
                 "/steps/send",
-                call -> call.body().contains("refused")
-                        ? new Reply(409, Map.of(), "{\"reason\":\"no mailbox " + ADDRESS + "\",\"to\":" + BODY + "}")
-                        : Reply.json("{}"));
+                call -> call.body().contains("refused") ? new Reply(409, Map.of(), refusal) : Reply.json("{}"));
         shop.respond("/orders", call -> switch (call.json().path("bizId").asText()) {
             case "json" -> Reply.json("{\"code\":9,\"msg\":\"cannot ship to " + NAME + "\"}");
             case "text" -> new Reply(200, Map.of(), "cannot ship to " + NAME);
-            case "refused" ->
-                new Reply(
-                        422,
-                        Map.of("Tallygate-Failure", "refused"),
-                        "{\"reason\":\"no mailbox " + ADDRESS + "\",\"to\":" + BODY + "}");
+            case "refused" -> new Reply(422, Map.of("Tallygate-Failure", "refused"), refusal);
             default -> Reply.of(204);
         });
 
@@ -110,9 +112,7 @@ class EncryptionFlowTest {
         post("/tasks", "{\"route\":\"mails\",\"eventId\":\"by-api\",\"bizType\":\"mail\",\"payload\":" + BODY + "}");
         gateway.execute("INSERT INTO async_task (route, biz_type, biz_id, event_id, payload)"
                 + " VALUES ('mails', 'mail', 'A', 'by-sql', '" + BODY + "')");
-        String failed = gateway.column("SELECT id FROM async_task WHERE route = 'orders' AND biz_id = 'refused'")
-                .getFirst();
-        post("/tasks/" + failed + "/content", "{\"content\":\"for " + NAME + "\",\"reason\":\"a typo\"}");
+        post("/tasks/" + refusedTask() + "/content", "{\"content\":\"for " + NAME + "\",\"reason\":\"a typo\"}");
         importFailedTask();
         String statement = "balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,"
                 + "customer_name,description\ntxn_1,2026-05-02 09:00:00,eur,1.00,0,1.00,charge,ch_1,%1$s,%1$s\n"
@@ -193,6 +193,16 @@ class EncryptionFlowTest {
                 .singleElement()
                 .satisfies(rejected -> assertThat(rejected.isIntact()).isTrue());
         assertThat(gateway.stores().vault().unreadable()).isZero();
+        String refusedSaga = gateway.column("SELECT saga_id FROM saga_instance WHERE biz_id = 'refused'")
+                .getFirst();
+        for (String path : List.of("/api/v1/sagas/" + refusedSaga, "/api/v1/tasks/" + refusedTask())) {
+            assertThat(gateway.get(path).body()).as(path).contains(reason.replace(ADDRESS, "••••") + "\",\"");
+        }
+    }
+
+    private String refusedTask() throws Exception {
+        return gateway.column("SELECT id FROM async_task WHERE route = 'orders' AND biz_id = 'refused'")
+                .getFirst();
     }
 
     @Test
@@ -202,6 +212,57 @@ class EncryptionFlowTest {
         assertThat(ReadableText.find(gateway, MARKER)).isEmpty();
         assertThat(checklistPassesEncryption()).isTrue();
         assertContentIsIntact();
+    }
+
+    @Test
+    void theReasonsOfResultsThatArriveLaterAreEncryptedToo() throws Exception {
+        gateway = new SteppedGateway(folder, withKeys(OLD_KEY));
+        gateway.receiver().respond("/mails", 503);
+        gateway.receiver().respond("/steps", 202);
+        post("/tasks", "{\"route\":\"mails\",\"eventId\":\"A\",\"bizType\":\"mail\",\"payload\":{}}");
+        post("/sagas", "{\"saga\":\"ship\",\"key\":\"A\",\"bizId\":\"A\",\"payload\":{}}");
+        gateway.runUntilIdle();
+        String task = gateway.column("SELECT id FROM async_task").getFirst();
+        String saga = gateway.column("SELECT saga_id FROM saga_instance").getFirst();
+
+        gateway.post("/api/v1/tasks/" + task + "/result", "{\"outcome\":\"failed\",\"error\":\"" + NAME + "\"}");
+        gateway.stores()
+                .sagas()
+                .deliver(saga + ":s1", 0, new tallygate.callback.saga.Reply.Failed(ShopReason.of(NAME), ""));
+        gateway.advance(ofMinutes(2));
+
+        assertThat(ReadableText.find(gateway, MARKER)).isEmpty();
+        assertThat(gateway.get("/api/v1/tasks/" + task).body()).contains(NAME);
+        assertThat(gateway.get("/api/v1/sagas/" + saga).body()).contains(NAME);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aReasonIsErasedAndExpiresWithItsPayload(boolean isErased) throws Exception {
+        gateway = new SteppedGateway(
+                folder, withKeys(OLD_KEY).replace(", additional-routes: [ship]", "") + "retention: { payloads: 1d }\n");
+        var refusal = new Reply(422, Map.of("Tallygate-Failure", "refused"), "{\"reason\":\"" + NAME + "\"}");
+        gateway.receiver().respond("/orders", _ -> refusal);
+        gateway.receiver().respond("/steps", _ -> refusal);
+        gateway.stripe("shop", payment("refused", 5000));
+        post("/sagas", "{\"saga\":\"ship\",\"key\":\"A\",\"bizId\":\"refused\",\"payload\":{}}");
+        gateway.advance(ofSeconds(5));
+        gateway.receiver().respond("/orders", 204);
+        post("/tasks/" + refusedTask() + "/retry", REASON);
+        gateway.advance(ofSeconds(5));
+        assertThat(gateway.number("SELECT COUNT(*) FROM shop_reason")).isEqualTo(2);
+
+        if (isErased) {
+
+            post("/tasks/" + refusedTask() + "/erase", REASON);
+        } else {
+            gateway.skip(Duration.ofDays(2)).advance(ofMinutes(5));
+        }
+
+        assertThat(gateway.number("SELECT COUNT(*) FROM shop_reason")).isZero();
+        assertThat(gateway.get("/api/v1/tasks/" + refusedTask()).body())
+                .doesNotContain(NAME)
+                .contains("no longer stored");
     }
 
     @Test

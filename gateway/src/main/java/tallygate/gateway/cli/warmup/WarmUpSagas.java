@@ -98,6 +98,7 @@ final class WarmUpSagas {
                 Absent.store(IdempotencyStore.class),
                 Absent.store(AdminDispatcher.ErrorPages.class),
                 new PendingForms(),
+                error -> error,
                 config.database().poolSize(),
                 runtime.nanos());
     }

@@ -15,6 +15,7 @@ import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.Page;
 import tallygate.gateway.admin.web.Parameter;
 import tallygate.gateway.admin.web.ProblemException;
+import tallygate.gateway.admin.web.ShownText;
 import tallygate.gateway.admin.web.ValueType;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
@@ -101,7 +102,7 @@ public final class DiscrepanciesApi {
                     row.finding().oursMinor(),
                     row.finding().theirsMinor(),
                     row.finding().currency(),
-                    row.finding().sentence().in(language),
+                    ShownText.of(row.finding().sentence(), language),
                     row.owner(),
                     row.note().english(),
                     row.resolution().english(),

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.gateway.admin.web.LocalUrls;
+import tallygate.gateway.admin.web.ShownText;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
@@ -75,7 +76,7 @@ public final class Mentions {
                             .day()
                             .orElse(LocalDate.ofInstant(row.openedAt(), ZoneOffset.UTC))
                             .toString(),
-                    row.finding().sentence().in(language),
+                    ShownText.of(row.finding().sentence(), language),
                     "/discrepancies/" + row.id()));
         }
         for (String account : accounts.get()) {

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import tallygate.callback.Outcome;
 import tallygate.callback.Sentence;
+import tallygate.callback.ShopReason;
 import tallygate.callback.handler.LateResults.Taken;
 import tallygate.callback.handler.ToldResults;
 import tallygate.gateway.admin.web.AdminRequest;
@@ -216,9 +217,8 @@ public final class ShopApi {
     }
 
     private static Outcome outcome(Result reported) {
-        Sentence error = reported.error()
-                .map(text -> Sentence.verbatim(truncate(text)))
-                .orElse(Sentence.of("outcome.no-reason"));
+        Sentence error =
+                reported.error().map(text -> ShopReason.of(truncate(text))).orElse(Sentence.of("outcome.no-reason"));
         Optional<Duration> after = reported.retryAfterSeconds().isPresent()
                 ? Optional.of(delay(reported.retryAfterSeconds())).filter(Duration::isPositive)
                 : Optional.empty();

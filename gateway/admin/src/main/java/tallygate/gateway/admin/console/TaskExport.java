@@ -4,8 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tallygate.config.text.Language;
 import tallygate.gateway.admin.api.Spreadsheets;
 import tallygate.gateway.admin.web.AdminResponse;
+import tallygate.gateway.admin.web.ShownText;
 import tallygate.gateway.operations.FoundTasks;
 import tallygate.gateway.privacy.Masking;
 import tallygate.gateway.task.TaskRow;
@@ -44,7 +46,7 @@ final class TaskExport {
                 task.attempts(),
                 task.createdAt(),
                 task.nextRetryTime(),
-                Masking.text(task.lastError().english()),
+                Masking.text(ShownText.of(task.lastError(), Language.ENGLISH)),
                 task.deltaMinor());
     }
 }

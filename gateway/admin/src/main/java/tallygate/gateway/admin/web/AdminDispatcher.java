@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.Sentence;
@@ -43,6 +44,7 @@ public final class AdminDispatcher implements WebServer.Handler {
     private final CallerRateLimiter rateLimiter;
     private final ShopCallLimiter shopCalls;
     private final PendingForms pendingForms;
+    private final UnaryOperator<Sentence> decryptReasons;
 
     /** Renders a problem as an HTML page. */
     public interface ErrorPages {
@@ -59,8 +61,10 @@ public final class AdminDispatcher implements WebServer.Handler {
             IdempotencyStore idempotencyStore,
             ErrorPages errorPages,
             PendingForms pendingForms,
+            UnaryOperator<Sentence> decryptReasons,
             int poolSize,
             LongSupplier nanos) {
+        this.decryptReasons = decryptReasons;
         this.pendingForms = pendingForms;
         this.routes = routes;
         this.authenticator = authenticator;
@@ -88,9 +92,9 @@ public final class AdminDispatcher implements WebServer.Handler {
     /** Never throws. May block. */
     @Override
     public AdminResponse handle(RawRequest request, InputStream body) {
-        return asksForChinese(request)
-                ? ScopedValue.where(Json.LANGUAGE, Language.CHINESE).call(() -> admit(request, body))
-                : admit(request, body);
+        return ScopedValue.where(Json.LANGUAGE, asksForChinese(request) ? Language.CHINESE : Language.ENGLISH)
+                .where(ShownText.REASONS, request.method().equals("GET") ? decryptReasons : UnaryOperator.identity())
+                .call(() -> admit(request, body));
     }
 
     /** Only the command line does, for output that people read. */

@@ -35,7 +35,7 @@ public final class Json {
     private static final class SentenceWriter extends JsonSerializer<Sentence> {
         @Override
         public void serialize(Sentence sentence, JsonGenerator to, SerializerProvider provider) throws IOException {
-            to.writeString(sentence.in(LANGUAGE.orElse(Language.ENGLISH)));
+            to.writeString(ShownText.of(sentence, LANGUAGE.orElse(Language.ENGLISH)));
         }
     }
 

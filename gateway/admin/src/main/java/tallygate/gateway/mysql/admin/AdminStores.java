@@ -14,6 +14,7 @@ import tallygate.gateway.mysql.encryption.BatchRequests;
 import tallygate.gateway.mysql.encryption.ConflictRequests;
 import tallygate.gateway.mysql.encryption.ContentColumn;
 import tallygate.gateway.mysql.encryption.MySqlPayloadVault;
+import tallygate.gateway.mysql.encryption.ShopReasons;
 import tallygate.gateway.mysql.encryption.WrappingKeys;
 import tallygate.gateway.mysql.identity.MySqlIdempotencyStore;
 import tallygate.gateway.mysql.identity.MySqlIdentityStore;
@@ -74,7 +75,8 @@ public class AdminStores extends SagaStores {
                 MySqlRejectedStore.CONTENT,
                 ConflictRequests.CONTENT,
                 BatchRequests.CONTENT,
-                AttemptResponses.CONTENT));
+                AttemptResponses.CONTENT,
+                ShopReasons.CONTENT));
         return new MySqlPayloadVault(pool, cipher, CustomerIndex::replace, columns);
     }
 

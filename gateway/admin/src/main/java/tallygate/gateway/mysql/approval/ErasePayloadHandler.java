@@ -47,6 +47,8 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
     private static final String ERASE_HISTORY = "DELETE FROM payload_history WHERE task_id = ?";
     private static final String ERASE_RESPONSES =
             "UPDATE task_attempt SET response = NULL, payload_key = 0 WHERE task_id = ?";
+    private static final String ERASE_REASONS = "DELETE FROM shop_reason WHERE task_id = ?";
+    private static final String ERASE_SAGA_REASONS = "DELETE FROM shop_reason WHERE task_id = 0 AND saga_row = ?";
     private static final String ERASE_SAMPLES = "UPDATE doubted_response SET sample = '' WHERE task_id = ?";
     private static final String ERASE_SAGA = """
         UPDATE saga_instance s
@@ -290,11 +292,13 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
     }
 
     private static void erase(JdbcSession session, TaskId task) throws SQLException {
-        for (String statement : List.of(ERASE_PAYLOAD, ERASE_HISTORY, ERASE_RESPONSES, ERASE_SAMPLES, ERASE_SENDERS)) {
+        for (String statement :
+                List.of(ERASE_PAYLOAD, ERASE_HISTORY, ERASE_RESPONSES, ERASE_REASONS, ERASE_SAMPLES, ERASE_SENDERS)) {
             session.update(statement, task);
         }
         for (long saga : sagas(session, task)) {
             session.update(ERASE_SAGA, saga);
+            session.update(ERASE_SAGA_REASONS, saga);
         }
         session.update(ERASE_DRAFTS, task.toString());
         session.update(EMPTY_CONFLICTS, RequestBytes.whole(RequestBytes.NO_REQUEST), task);

@@ -181,6 +181,7 @@ public final class MySqlRetentionStore implements RetentionStore {
             session.update(RetentionSql.SKIP_SAGAS, after, upTo);
             session.update(RetentionSql.EMPTY_SAGA_RESPONSES, after, upTo);
             session.update(RetentionSql.EMPTY_SAGA_SAMPLES, after, upTo);
+            session.update(RetentionSql.DELETE_SAGA_REASONS, after, upTo);
             return emptied;
         }
 
@@ -202,6 +203,7 @@ public final class MySqlRetentionStore implements RetentionStore {
 
         private void deleteCopies(long after, long upTo) throws SQLException {
             session.update(RetentionSql.DELETE_HISTORY, after, upTo);
+            session.update(RetentionSql.DELETE_REASONS, after, upTo);
             session.update(RetentionSql.DELETE_CUSTOMERS, after, upTo);
             BatchRequests.deleteUnused(session, after, upTo);
         }

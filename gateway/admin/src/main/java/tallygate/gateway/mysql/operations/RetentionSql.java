@@ -120,6 +120,13 @@ public final class RetentionSql {
         """;
 
     /** Runs after tasks are emptied or deleted. */
+    static final String DELETE_REASONS = """
+        DELETE FROM shop_reason
+         WHERE task_id > ? AND task_id <= ?
+           AND NOT EXISTS (SELECT 1 FROM async_task t WHERE t.id = shop_reason.task_id AND t.payload IS NOT NULL)
+        """;
+
+    /** Runs after tasks are emptied or deleted. */
     static final String DELETE_CUSTOMERS = """
         DELETE FROM payment_customer
          WHERE task_id > ? AND task_id <= ?
@@ -158,6 +165,12 @@ public final class RetentionSql {
         UPDATE saga_instance s STRAIGHT_JOIN saga_log l ON l.saga_id = s.saga_id
            SET l.response = NULL
          WHERE s.id > ? AND s.id <= ? AND LENGTH(s.payload) = 0 AND l.response IS NOT NULL
+        """;
+
+    static final String DELETE_SAGA_REASONS = """
+        DELETE r FROM shop_reason r STRAIGHT_JOIN saga_instance s ON s.id = r.saga_row
+         WHERE r.task_id = 0 AND r.saga_row > ? AND r.saga_row <= ? AND LENGTH(s.payload) = 0
+           AND s.status IN ({saga.completed}, {saga.compensated})
         """;
 
     static final String EMPTY_SAGA_SAMPLES = """

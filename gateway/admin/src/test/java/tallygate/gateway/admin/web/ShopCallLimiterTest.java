@@ -32,6 +32,7 @@ class ShopCallLimiterTest {
             new MySqlIdempotencyStore(null),
             (_, _, _, _) -> AdminResponse.none(),
             new PendingForms(),
+            error -> error,
             POOL_SIZE,
             () -> 0);
 

@@ -18,6 +18,7 @@ import tallygate.gateway.mysql.encryption.AttemptResponses;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.PayloadKeys;
 import tallygate.gateway.mysql.encryption.ResultKey;
+import tallygate.gateway.mysql.encryption.ShopReasons;
 import tallygate.gateway.mysql.encryption.WrappingKeys;
 import tallygate.gateway.mysql.history.MySqlHistoryStore;
 import tallygate.gateway.mysql.ingest.LiveAccounts;
@@ -199,7 +200,12 @@ public class CoreStores implements AutoCloseable {
                 new CompletionTransaction(
                         openDedicated("completer", WORK_TIMEOUT), new AttemptResponses(cipher), order),
                 new LateResultLease(pool, cipher, this::reportLateResult),
-                refusals);
+                refusals,
+                reasons());
+    }
+
+    public ShopReasons reasons() {
+        return new ShopReasons(pool, cipher);
     }
 
     public byte[] resultKey() {

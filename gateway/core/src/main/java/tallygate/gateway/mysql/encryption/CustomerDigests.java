@@ -68,6 +68,13 @@ public final class CustomerDigests {
         return key == 0 ? first : secondRound(hmac(key, keys.find(key).getEncoded()), first);
     }
 
+    /** A digest of any text, under the key of the second round. Payloads must be encrypted. */
+    long ofText(byte[] text) {
+        PayloadKeys.DataKey key = keys.oldest();
+        return ByteBuffer.wrap(hmac(key.id(), key.secret().getEncoded()).of(text))
+                .getLong();
+    }
+
     /** Adds the second round, if it is missing and payloads are encrypted. */
     Digests encrypted(Digests digests) {
         if (digests.key() != 0 || !keys.isEnabled()) {

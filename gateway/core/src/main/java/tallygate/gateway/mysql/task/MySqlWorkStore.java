@@ -6,8 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.LateResults;
 import tallygate.gateway.http.codec.Scan;
+import tallygate.gateway.mysql.encryption.ShopReasons;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.TaskId;
@@ -22,16 +24,24 @@ public final class MySqlWorkStore implements WorkStore {
     private final CompletionTransaction completions;
     private final LateResultLease takeOver;
     private final KnownRefusals refusals;
+    private final ShopReasons reasons;
 
     public MySqlWorkStore(
             ClaimTransaction claims,
             CompletionTransaction completions,
             LateResultLease takeOver,
-            KnownRefusals refusals) {
+            KnownRefusals refusals,
+            ShopReasons reasons) {
+        this.reasons = reasons;
         this.refusals = refusals;
         this.claims = claims;
         this.completions = completions;
         this.takeOver = takeOver;
+    }
+
+    @Override
+    public Sentence encryptReason(TaskId task, Sentence error) {
+        return reasons.encryptForTask(task, error);
     }
 
     @Override

@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
+import tallygate.callback.ShopReason;
 import tallygate.callback.handler.LateResults;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.LeasedTask;
@@ -13,6 +15,11 @@ import tallygate.gateway.task.TaskId;
 
 /** Leases and completes tasks. Each method is one transaction; due times and leases use the database's clock. */
 public interface WorkStore {
+    /** Returns the error without the {@linkplain ShopReason shop's words}, if those are stored encrypted. Never fails. */
+    default Sentence encryptReason(TaskId task, Sentence error) {
+        return error;
+    }
+
     /** Which tasks a claim looks for. */
     enum Scan {
         /** Pending and due. */

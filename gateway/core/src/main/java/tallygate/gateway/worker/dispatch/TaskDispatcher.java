@@ -129,7 +129,8 @@ public final class TaskDispatcher {
         dispatch();
     }
 
-    public void afterCall(InFlightTask inFlight, Outcome outcome) {
+    public void afterCall(InFlightTask inFlight, Outcome returned) {
+        Outcome outcome = outcomeWriter.encryptReason(inFlight, returned);
         if (LeasedHandler.ENDED_WITHOUT_CALL.equals(outcome)) {
             if (inFlightTasks.finishCall(inFlight, ReceiverSignal.NONE).disposition() == CallEnd.Disposition.WRITE) {
                 outcomeWriter.release(inFlight);

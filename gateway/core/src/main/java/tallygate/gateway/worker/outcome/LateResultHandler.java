@@ -75,7 +75,13 @@ public final class LateResultHandler implements LateResults {
     }
 
     @Override
-    public List<Taken> settleAll(List<LateResults.Result> results) {
+    public List<Taken> settleAll(List<LateResults.Result> reported) {
+        List<LateResults.Result> results = reported.stream()
+                .map(one -> new LateResults.Result(
+                        one.taskId(),
+                        one.deliveryNumber(),
+                        one.outcome().mapError(error -> store.encryptReason(new TaskId(one.taskId()), error))))
+                .toList();
         List<Taken> taken = new ArrayList<>(Collections.nCopies(results.size(), Taken.AGAIN_LATER));
         List<Integer> left = IntStream.range(0, results.size()).boxed().toList();
         try {

@@ -73,6 +73,11 @@ public final class OutcomeWriter {
         this.orderedWaker = new OrderedTaskWaker(store, wakeUps.duePoller(), runtime, metrics);
     }
 
+    /** Comes before anything logs or stores the outcome. */
+    public Outcome encryptReason(InFlightTask inFlight, Outcome outcome) {
+        return outcome.mapError(error -> store.encryptReason(inFlight.lease().id(), error));
+    }
+
     public void add(InFlightTask inFlight, TaskTransition transition) {
         synchronized (queue) {
             queue.add(new Completion(inFlight, transition));

@@ -89,7 +89,7 @@ class MigrationsTest {
         migrate(DATABASE);
         execute(
                 "INSERT INTO payment_log VALUES ('shop:pi_1', 1, UTC_TIMESTAMP(3), '{}')",
-                "DELETE FROM tallygate_schema WHERE version = '81'");
+                "DELETE FROM tallygate_schema WHERE version + 0 >= 81");
 
         migrate(DATABASE);
 

@@ -6,12 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.callback.Sentence;
 import tallygate.callback.saga.Reply;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
+import tallygate.gateway.mysql.encryption.ShopReasons;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.payment.DiscrepancyWriter;
+import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaLease;
 import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.gateway.saga.SagaStatus;
@@ -120,7 +123,14 @@ public final class MySqlSagaStore implements SagaStore {
     }
 
     @Override
-    public DeliveryResult deliver(String requestId, int sequence, Reply result) {
+    public Sentence encryptReason(SagaId saga, Sentence error) {
+        return new ShopReasons(transactor, cipher).encryptForSaga(saga.value(), error);
+    }
+
+    @Override
+    public DeliveryResult deliver(String requestId, int sequence, Reply reported) {
+        String saga = requestId.split(":", -1)[0];
+        Reply result = reported.mapError(error -> new ShopReasons(transactor, cipher).encryptForSaga(saga, error));
         return transactor.transaction(
                 "store step result",
                 session -> SagaResult.store(session, cipher, requestId, sequence, result, discrepancies));

@@ -346,9 +346,10 @@ public final class SagaWorker implements AutoCloseable, StepResults {
                         ? new ParticipantInvoker.Result(
                                 runCatalog.payments().orElseThrow().check(definition, saga, call.step()), Duration.ZERO)
                         : invoker.call(definition, runCatalog, saga, call);
+                Reply reply = result.reply().mapError(error -> store.encryptReason(saga.id(), error));
                 synchronized (this) {
-                    slot.onReply(call, result.reply());
-                    execution.onReply(call, result.reply(), result.took());
+                    slot.onReply(call, reply);
+                    execution.onReply(call, reply, result.took());
                     proceed(execution);
                 }
             });

@@ -4,12 +4,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.callback.Sentence;
+import tallygate.callback.ShopReason;
 import tallygate.callback.saga.Reply;
+import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.gateway.task.Lease;
 
 /** Stores sagas. Each method is atomic; due times and leases use the database's clock. */
 public interface SagaStore extends SagaTransitionStore {
+    /** Returns the error without the {@linkplain ShopReason shop's words}, if those are stored encrypted. Never fails. */
+    default Sentence encryptReason(SagaId saga, Sentence error) {
+        return error;
+    }
+
     /**
      * Stores a saga as CREATED, or returns the existing one.
      *

@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import tallygate.config.text.Language;
 import tallygate.gateway.admin.api.PaymentListApi;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.payment.query.LedgerRow;
@@ -50,7 +49,7 @@ public record OrderView(
     }
 
     public static String detail(PageContext context, DiscrepancyRow discrepancy) {
-        return discrepancy.finding().sentence().in(context.isChinese() ? Language.CHINESE : Language.ENGLISH);
+        return context.text(discrepancy.finding().sentence());
     }
 
     /** By payment id, a task through which that payment can be moved to another order. */

@@ -17,6 +17,7 @@ import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.gateway.admin.api.TaskView;
 import tallygate.gateway.admin.web.Notice;
+import tallygate.gateway.admin.web.ShownText;
 import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.alert.IncidentWording;
 import tallygate.gateway.identity.Permission;
@@ -66,7 +67,7 @@ public record PageContext(
     }
 
     public String text(Sentence text) {
-        return text.in(isChinese ? Language.CHINESE : Language.ENGLISH);
+        return ShownText.of(text, isChinese ? Language.CHINESE : Language.ENGLISH);
     }
 
     /** The message {@code group.code}, or the code itself if it is unknown, as a newer node's may be. */
