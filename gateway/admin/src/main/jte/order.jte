@@ -25,7 +25,7 @@
 @if(!view.corrections().isEmpty())
 <section class="card" aria-labelledby="corrections"><header><h2 id="corrections">${context.text("order.corrections")}</h2></header>
 @for(var correction : view.corrections())<div class="delivery"><div>
-<p><bdi>${OrderView.headline(context, correction)}</bdi> <time class="small faint" datetime="${correction.time().toString()}">${context.time(correction.time())}</time></p>
+<p><bdi>${OrderView.headline(context, correction)}</bdi>@if(correction.isKnown()) <time class="small faint" datetime="${correction.time().toString()}">${context.time(correction.time())}</time>@endif</p>
 @for(var entry : correction.entries())<p class="small"><span class="money">${context.money(entry.amount().minor(), context.truncate(entry.amount().currency(), 16))}</span> · @if(entry.order().isEmpty())${context.text("payments.no-order")}@else<a href="${PaymentWording.address(entry.order())}"><bdi>${context.text("order.order-named", context.shortened(entry.order()))}</bdi></a>@endif</p>@endfor
 @if(correction.author().isPresent())<p class="small soft"><bdi>${OrderView.author(context, correction.author().get())}</bdi></p>@endif
 </div></div>@endfor

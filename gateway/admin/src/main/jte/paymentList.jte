@@ -41,7 +41,7 @@
 <td data-label="${context.text("common.status")}"><span class="st ${PaymentWording.sign(summary.state())}">${context.label("payment-state", summary.state().code())}</span>@if(undone.contains(line.order()))<div><span class="st warn">${context.text("saga-state.rolled-back")}</span></div>@endif@if(isTest)<small>${context.text("ledger.test")}</small>@endif</td>
 <td class="right money" data-label="${context.text("ledger.amount")}">${PaymentWording.amounts(context, summary.collected())}</td>
 <td class="right money" data-label="${context.text("order.net")}">${PaymentWording.amounts(context, summary.net())}</td>
-<td data-label="${context.text("ledger.delivery")}">@for(var route : summary.deliveries().entrySet())<div><span class="st ${PaymentWording.sign(route.getValue())}">${context.label("ledger-delivery", route.getValue().code())}</span>@if(!route.getKey().equals(context.onlyRoute())) <bdi class="soft">${context.truncate(route.getKey(), 64)}</bdi>@endif</div>@else<span class="soft">${context.text("payments.no-route")}</span>@endfor</td>
+<td data-label="${context.text("ledger.delivery")}">@for(var route : summary.deliveries().entrySet())<div><span class="st ${PaymentWording.sign(route.getValue())}">${context.label("ledger-delivery", route.getValue().code())}</span>@if(!route.getKey().equals(context.onlyRoute())) <bdi class="soft">${context.truncate(route.getKey(), 64)}</bdi>@endif</div>@else<span class="soft">${PaymentWording.withoutDeliveries(context, summary)}</span>@endfor</td>
 <td class="nowrap" data-label="${context.text("common.time")}"><time datetime="${line.time().toString()}">${context.time(line.time())}</time></td></tr>
 @endfor
 </tbody></table></div>

@@ -199,6 +199,34 @@ class PaymentLogFlowTest {
         assertThat(verify()).contains("Payments that differ: 0.");
     }
 
+    @Test
+    void adviceForARouteThatHasNotSelectedThePaymentYetSaysSo() throws Exception {
+        gateway.writeConfig("""
+            endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders, additional-routes: [narrow] }]
+            routes:
+              orders: { handler: { kind: http, url: "RECEIVER/orders" } }
+              narrow:
+                handler: { kind: http, url: "RECEIVER/narrow" }
+                events: [payment_intent.succeeded]
+                select: "payload.id == 'x'"
+            """);
+        gateway.restart().runUntilIdle();
+        gateway.command("routes", "pause", "narrow", "--reason", "maintenance");
+        gateway.advance(Duration.ofSeconds(10));
+        shop.checkout("C", 900);
+
+        // As if a node had died during the attempt that would have evaluated the select.
+        gateway.execute(
+                "UPDATE async_task SET attempts = 1, crashes = 1, lease_epoch = 1, last_outcome = 2 WHERE route ="
+                        + " 'narrow'");
+        shop.approved("ledger", "assign", shop.task("intent_C"), "D");
+
+        assertThat(shop.open("correction-undelivered"))
+                .singleElement()
+                .asString()
+                .endsWith("Book nothing if this payment is not one that its select matches.");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {LOSE_RECORD, "DELETE FROM payment"})
     void aRebuildKeepsAVoidWhoseTasksHaveExpired(String damage) throws Exception {
@@ -233,6 +261,7 @@ class PaymentLogFlowTest {
 
         assertThat(verify()).contains("payment_key shop:pi_A and seq 2");
         assertRefused("and seq 2");
+        assertThat(corrections("B")).last().asString().startsWith("Corrections may be missing here");
 
         gateway.execute("REPLACE INTO payment_log VALUES " + String.join(", ", backup));
         assertBooks(Map.of("B", 3800L));
@@ -251,6 +280,31 @@ class PaymentLogFlowTest {
         shop.approved("ledger", "rebuild", "shop:pi_A");
         assertThat(shop.open("booking-failed")).isEmpty();
         assertBooks(Map.of("B", 3700L));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {LOSE_RECORD, "DELETE FROM payment"})
+    void aRefundOfALostRecordWaitsForTheRebuild(String damage) throws Exception {
+        shop.approved("ledger", "assign", shop.task("intent_A"), "B");
+        gateway.execute(damage);
+        int sent = gateway.receiver().requests("/").size();
+
+        shop.refund("A", "re_1", 700);
+
+        assertThat(gateway.receiver().requests("/")).hasSize(sent);
+        assertThat(shop.open("booking-failed")).isNotEmpty();
+        assertThat(gateway.get("/api/v1/order?orderId=B")
+                        .json()
+                        .path("complete")
+                        .asBoolean(true))
+                .isFalse();
+        for (String page : List.of("/order?orderId=B", "/payments")) {
+            assertThat(gateway.get(page).body())
+                    .contains("its record is damaged")
+                    .doesNotContainPattern("sent to no route</(h2|span)");
+        }
+        shop.approved("ledger", "rebuild", "shop:pi_A");
+        assertBooks(Map.of("B", 3800L));
     }
 
     @Test

@@ -20,12 +20,22 @@ import tallygate.gateway.payment.query.Sums;
  * @param collected before refunds and disputes; one amount per currency
  * @param net one amount per currency
  * @param deliveries by route, the worst state of its deliveries
+ * @param isDamaged a payment's record cannot be read, so deliveries and entries may be missing
  */
 public record PaymentSummary(
-        PaymentState state, List<Money> collected, List<Money> net, SortedMap<String, Delivery> deliveries) {
+        PaymentState state,
+        List<Money> collected,
+        List<Money> net,
+        SortedMap<String, Delivery> deliveries,
+        boolean isDamaged) {
     /** One entry, with its delivery to each route that takes it. */
     public record Movement(
-            Instant time, EffectKind kind, Money amount, String order, Map<String, Delivery> deliveries) {}
+            Instant time,
+            EffectKind kind,
+            Money amount,
+            String order,
+            Map<String, Delivery> deliveries,
+            boolean isDamaged) {}
 
     /** @param movements not empty */
     public static PaymentSummary of(List<Movement> movements) {
@@ -48,7 +58,11 @@ public record PaymentSummary(
                                         && movement.amount().currency().equals(currency.getKey()))))
                 .toList();
         return new PaymentSummary(
-                Collections.min(states), amounts(sums, Sums::collected), amounts(sums, Sums::net), deliveries);
+                Collections.min(states),
+                amounts(sums, Sums::collected),
+                amounts(sums, Sums::net),
+                deliveries,
+                movements.stream().anyMatch(Movement::isDamaged));
     }
 
     private static List<Money> amounts(Map<String, Sums> sums, ToLongFunction<Sums> part) {

@@ -103,9 +103,11 @@ public final class PaymentListApi {
             return OrderSagaState.of(sagas);
         }
 
-        /** False while an amount is not known, or the tasks of an earlier version may be missing. */
+        /** False while an amount is not known, a payment is damaged, or the tasks of an earlier version may be missing. */
         public boolean isComplete() {
-            return ledger.isComplete() && ledger.totals().stream().allMatch(total -> total.unknownAmounts() == 0);
+            return ledger.isComplete()
+                    && summary.filter(PaymentSummary::isDamaged).isEmpty()
+                    && ledger.totals().stream().allMatch(total -> total.unknownAmounts() == 0);
         }
 
         public boolean isTest() {

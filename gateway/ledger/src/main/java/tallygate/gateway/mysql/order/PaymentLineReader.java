@@ -160,7 +160,8 @@ final class PaymentLineReader {
                                 entry.key().kind().orElseThrow(),
                                 entry.amount(),
                                 entry.order(),
-                                deliveries(payment, entry, tasks)))
+                                deliveries(payment, entry, tasks),
+                                false))
                         .toList(),
                 payment.taskIds().reversed().stream().filter(tasks::containsKey).findFirst());
     }
@@ -223,7 +224,7 @@ final class PaymentLineReader {
                 first.paymentId(),
                 first.order(),
                 rows.stream()
-                        .map(row -> new Movement(row.time(), row.kind(), row.amount(), row.order(), Map.of()))
+                        .map(row -> new Movement(row.time(), row.kind(), row.amount(), row.order(), Map.of(), true))
                         .toList(),
                 Optional.empty());
     }

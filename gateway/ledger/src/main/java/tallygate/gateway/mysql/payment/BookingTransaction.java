@@ -194,6 +194,10 @@ final class BookingTransaction {
         if (addRelated(orphans)) {
             groups = groups();
         }
+        payments.findLost(groups.stream()
+                .filter(this::hasMoneyBackWithoutPayment)
+                .flatMap(group -> group.keys.stream())
+                .toList());
         List<Planned> incomplete = new ArrayList<>();
         for (Group group : groups) {
             isolated(group, () -> {
@@ -226,12 +230,17 @@ final class BookingTransaction {
 
     private boolean isOrphan(Group group) {
         return group.keys.stream().noneMatch(payments::exists)
-                && group.tasks.stream()
-                        .allMatch(task -> task.booking().order().isEmpty()
-                                && task.fact()
-                                        .report()
-                                        .filter(report -> report.effect().sign() < 0)
-                                        .isPresent());
+                && group.tasks.stream().allMatch(task -> task.booking().order().isEmpty() && takesMoneyBack(task));
+    }
+
+    /** It would go to the provider's order if its payment was moved or voided, and then lost its row. */
+    private boolean hasMoneyBackWithoutPayment(Group group) {
+        return group.keys.stream().noneMatch(payments::exists)
+                && group.tasks.stream().anyMatch(BookingTransaction::takesMoneyBack);
+    }
+
+    private static boolean takesMoneyBack(PaymentTask task) {
+        return task.fact().report().filter(report -> report.effect().sign() < 0).isPresent();
     }
 
     private Collection<Group> groups() throws SQLException {

@@ -13,6 +13,7 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.NoteColumns;
 import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.query.LoggedCorrection;
 import tallygate.gateway.payment.query.LoggedCorrection.Author;
 import tallygate.gateway.task.TaskId;
@@ -55,7 +56,11 @@ final class OrderCorrections {
         var log = new PaymentLog(session);
         log.load(roots);
         List<LoggedCorrection> all = new ArrayList<>();
-        roots.forEach(root -> read(log, root, all));
+        boolean isWhole = true;
+        for (String root : roots) {
+            isWhole &= read(
+                    log, root, payments.intact(root).map(Payment::logLength).orElse(0), all);
+        }
         all.sort(Comparator.comparing(LoggedCorrection::time));
 
         List<LoggedCorrection> shown = new ArrayList<>();
@@ -68,19 +73,24 @@ final class OrderCorrections {
                 }
             }
         }
+        if (!isWhole) {
+            shown.add(LoggedCorrection.MISSING);
+        }
         return shown;
     }
 
-    private static void read(PaymentLog log, String key, List<LoggedCorrection> corrections) {
+    /** @return false if the log has a gap; the records before it are still true */
+    private static boolean read(PaymentLog log, String key, int lengthMin, List<LoggedCorrection> corrections) {
         try {
-            log.replay(key, log.length(key), (time, before, after) -> {
+            log.replay(key, Math.max(lengthMin, log.length(key)), (time, before, after) -> {
                 // What an earlier release has corrected is in the first record all at once, without its steps.
                 if (!before.facts().isEmpty() || after.entries().stream().noneMatch(Entry::isCorrection)) {
                     corrections.addAll(LoggedCorrection.between(time, before, after));
                 }
             });
+            return true;
         } catch (PaymentLog.Gap _) {
-            // The ledger check reports it, and the records before it are still true.
+            return false;
         }
     }
 
@@ -92,7 +102,7 @@ final class OrderCorrections {
             case VOIDED -> "event-void";
             case RESTORED -> "void-undo";
             case REJECTED -> "task-cancel";
-            case FOLLOWED -> "";
+            case FOLLOWED, MISSING -> "";
         };
         Optional<Decision> latest = Batches.list(
                         session,

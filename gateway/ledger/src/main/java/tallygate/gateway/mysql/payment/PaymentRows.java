@@ -100,6 +100,14 @@ final class PaymentRows {
         }
     }
 
+    /** Treats each of these keys without a row as damaged if it has a log. */
+    void findLost(List<String> keys) throws SQLException {
+        log.load(keys);
+        keys.stream()
+                .filter(key -> log.length(key) > 0)
+                .forEach(key -> stored.putIfAbsent(key, new Stored(0, key, null, null)));
+    }
+
     void loadKeysOf(List<PaymentTask> tasks) throws SQLException {
         load(tasks.stream().flatMap(task -> keys(task).stream()).toList());
     }

@@ -208,11 +208,12 @@ public final class LedgerFindings {
         String cause = route.isRemoved
                 ? "ledger.route-removed"
                 : route.settings.isSaga() ? "ledger.route-is-saga" : "ledger.route-does-not-select";
+        Sentence advice = Sentence.of("ledger.correction-undelivered", Sentence.of(cause, name), steps(entries));
         return undelivered(
                 task,
                 name,
                 entries,
-                Sentence.of("ledger.correction-undelivered", Sentence.of(cause, name), steps(entries)));
+                route.awaitsSelection() ? advice.then(Sentence.of("ledger.select-undecided", name)) : advice);
     }
 
     /** Each attempt has its own reference, because an operator may have compared the shop before the request arrived. */

@@ -5,7 +5,6 @@ import java.util.Optional;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.payment.Payment;
-import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.ProvidersOrders;
 import tallygate.gateway.payment.ShopComparison;
 import tallygate.gateway.payment.ShopMovement;
@@ -60,10 +59,9 @@ final class PluginPlanner {
      * not sent but comes back to booking. One that the shop may have had already does not wait.
      */
     private boolean awaitsSelection(TaskDraft draft) {
-        return route.settings.hasSelect()
+        return route.awaitsSelection()
                 && !draft.task.progress().isUncertain()
-                && draft.info().route().forwardsOriginal()
-                && route.tasks().stream().noneMatch(PaymentTask::wasSelected);
+                && draft.info().route().forwardsOriginal();
     }
 
     /** Call it once the carriers are chosen. */

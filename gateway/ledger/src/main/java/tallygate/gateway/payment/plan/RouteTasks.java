@@ -80,6 +80,11 @@ final class RouteTasks {
                         && carriers.values().stream().noneMatch(Carrier::reachesReceiver));
     }
 
+    /** Whether it has a {@code select} that has not matched the payment so far. Only an attempt evaluates it. */
+    boolean awaitsSelection() {
+        return settings.hasSelect() && tasks().stream().noneMatch(PaymentTask::wasSelected);
+    }
+
     Optional<TaskId> carrierId(EffectKey key) {
         return decision(key).flatMap(Carrier::task);
     }

@@ -27,8 +27,13 @@ public record LoggedCorrection(
         REJECTED,
         RESTORED,
         /** A later event, or an answer about a hand booking, has changed an amount or an order. */
-        FOLLOWED
+        FOLLOWED,
+        /** The log cannot be read to its end. */
+        MISSING
     }
+
+    public static final LoggedCorrection MISSING =
+            new LoggedCorrection(Instant.MAX, Kind.MISSING, "", List.of(), List.of(), Optional.empty());
 
     /** @param approver empty if no second user was needed */
     public record Author(String name, String approver, Sentence reason) {}
@@ -79,6 +84,10 @@ public record LoggedCorrection(
 
     public LoggedCorrection with(Optional<Author> found) {
         return new LoggedCorrection(time, kind, order, entries, tasks, found);
+    }
+
+    public boolean isKnown() {
+        return kind != Kind.MISSING;
     }
 
     public boolean concerns(String other) {

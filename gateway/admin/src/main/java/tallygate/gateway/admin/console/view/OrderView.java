@@ -37,6 +37,7 @@ public record OrderView(
             case REJECTED -> context.text("order.correction.rejected");
             case RESTORED -> context.text("order.correction.restored");
             case FOLLOWED -> context.text("order.correction.followed");
+            case MISSING -> context.text("order.correction.missing");
         };
     }
 

@@ -74,10 +74,14 @@ public final class PaymentWording {
                 route.equals(context.onlyRoute())
                         ? context.label("route-delivery", "only-" + delivery.code())
                         : context.text("route-delivery." + delivery.code(), context.truncate(route, 64))));
-        if (summary.deliveries().isEmpty()) {
-            parts.add(context.text("payments.no-route"));
+        if (summary.deliveries().isEmpty() || summary.isDamaged()) {
+            parts.add(withoutDeliveries(context, summary));
         }
         return String.join(" · ", parts) + sagaState;
+    }
+
+    public static String withoutDeliveries(PageContext context, PaymentSummary summary) {
+        return context.text(summary.isDamaged() ? "payments.damaged" : "payments.no-route");
     }
 
     public static String amounts(PageContext context, List<Money> amounts) {
