@@ -5,12 +5,15 @@
 @import tallygate.gateway.payment.Correction
 @param PageContext context
 @param String task
+@param String action
 @param Optional<String> order
+@param String paid
 @param Correction.Preview preview
 @param boolean needsApproval
-!{String title = context.text(order.isPresent() ? "ledger.assign" : "ledger.void");}
+!{boolean isUndo = action.equals("undo-void"); String title = context.text(order.isPresent() ? "ledger.assign" : isUndo ? "ledger.undo-void" : "ledger.void");}
 @template.layout(context = context, title = title, content = @`
-<div class="lead"><div><p class="crumb"><a href="/tasks/${task}/order">${context.text("common.order")}</a></p><h1>${title}</h1><p><bdi>${context.truncate(order.isPresent() ? context.text("effect.assign", task, order.get()) : context.text("effect.void", task), 600)}</bdi></p></div></div>
+<div class="lead"><div><p class="crumb"><a href="/tasks/${task}/order">${context.text("common.order")}</a></p><h1>${title}</h1><p><bdi>${context.truncate(order.isPresent() ? context.text("effect.assign", task, order.get()) : context.text(isUndo ? "effect.undo-void" : "effect.void", task), 600)}</bdi></p></div></div>
+@if(!paid.isEmpty())<p class="say wait" role="status">${context.text("ledger.target-paid", paid)}</p>@endif
 <div class="two"><div>
 @for(var part : List.of(Map.entry("ledger.booked-now", preview.standing()), Map.entry("ledger.new-entries", preview.entries())))
 <section class="card" aria-label="${context.text(part.getKey())}"><header><h2>${context.text(part.getKey())}</h2></header>
@@ -20,9 +23,9 @@
 @endfor</tbody></table>@endif</section>
 @endfor
 </div>
-<aside class="card" aria-label="${context.text("common.actions")}"><form class="in flow" method="post" action="/tasks/${task}/${order.isPresent() ? "assign-order" : "void"}">
+<aside class="card" aria-label="${context.text("common.actions")}"><form class="in flow" method="post" action="/tasks/${task}/${action}">
 @template.formFields(context)@if(order.isPresent())<input type="hidden" name="orderId" value="${order.get()}">@endif
-<label><span>${context.text(order.isPresent() ? "ledger.assign-reason" : "ledger.void-reason")}</span><input class="full" name="reason" required maxlength="1000"></label>
+<label><span>${context.text(order.isPresent() ? "ledger.assign-reason" : isUndo ? "common.reason" : "ledger.void-reason")}</span><input class="full" name="reason" required maxlength="1000"></label>
 <p class="small soft">${context.text(needsApproval ? "ledger.needs-approval" : "ledger.takes-effect")}</p>
 <p class="line end"><a class="button" href="/tasks/${task}/order">${context.text("ledger.cancel")}</a><button class="main">${needsApproval ? context.text("ledger.request-approval") : title}</button></p>
 </form></aside></div>

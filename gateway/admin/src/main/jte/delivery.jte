@@ -18,7 +18,7 @@
 <a class="button" href="/tasks/${task.id()}/order"><bdi>${PaymentWording.orderName(context, task.bizId())}</bdi></a></div>
 <div class="say ${view.tone()}" role="status"><h2>${view.next(context)}</h2><p><bdi>${context.truncate(view.nextDetail(context), 600)}</bdi></p></div>
 @for(var open : discrepancies)@template.openDiscrepancy(context, open)@endfor
-@if(context.may("operate") && (view.canVoid() || !view.actions(context).isEmpty()))
+@if(context.may("operate") && (view.correction(task.bizId()).isPresent() || !view.actions(context).isEmpty()))
 <section class="card" id="actions" aria-labelledby="actions-title"><div class="delivery"><h2 id="actions-title">${context.text("common.actions")}</h2>@template.deliveryActions(context, view, task.bizId(), discrepancies)</div></section>
 @endif
 <div class="two"><div>

@@ -17,5 +17,5 @@
 @else<button class="${action.key().equals("retry") ? "main" : null}" title="${action.hint()}">${action.name()}</button>@endif
 </form>
 @endfor
-@if(view.canVoid())<a class="button" href="/tasks/${task.id()}/correction?action=void&amp;back=${LocalUrls.encode(context.address())}">${context.text("ledger.void")}…</a>@endif
+@if(view.correction(order).isPresent())!{String correction = view.correction(order).get();}<a class="button" href="/tasks/${task.id()}/correction?action=${correction}&amp;back=${LocalUrls.encode(context.address())}">${context.text(correction.equals("void") ? "ledger.void" : "ledger.undo-void")}…</a>@endif
 </div>@endif

@@ -4,4 +4,4 @@
 @import tallygate.gateway.discrepancy.DiscrepancyRow
 @param PageContext context
 @param DiscrepancyRow open
-<div class="say wait"><h2><a href="/discrepancies/${open.id()}">${context.text("discrepancy.discrepancy-named", open.id())} · ${context.truncate(DiscrepancyKinds.of(context, open.finding().kind()), 100)}</a></h2><p><bdi>${context.truncate(OrderView.detail(context, open), 1000)}</bdi></p></div>
+<div class="say wait"><h2><a href="/discrepancies/${open.id()}">${context.truncate(DiscrepancyKinds.title(context, open.finding().kind()), 100)}</a></h2><p><bdi>${context.truncate(OrderView.detail(context, open), 1000)}</bdi></p></div>

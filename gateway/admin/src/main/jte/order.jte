@@ -3,6 +3,7 @@
 @import tallygate.gateway.admin.console.view.PageContext
 @import tallygate.gateway.admin.console.view.PaymentWording
 @import tallygate.gateway.admin.console.view.SagaWording
+@import tallygate.gateway.admin.web.LocalUrls
 @param PageContext context
 @param OrderView view
 !{var order = view.order(); String title = order.id().isEmpty() ? context.text("payments.no-order") : context.text("order.order-named", order.id());}
@@ -12,6 +13,8 @@
 @if(!order.id().isEmpty() && !(view.isCorrected() && order.summary().isEmpty()))<div class="say ${PaymentWording.tone(order)}" role="status"><h2>${PaymentWording.headline(context, order)}</h2>@if(!order.isComplete())<p>${context.text("payments.incomplete")}</p>@endif</div>@endif
 @for(var open : order.discrepancies())
 @template.openDiscrepancy(context, open)
+@endfor
+@for(var missing : view.rejected())<div class="say wait"><h2><a href="/rejected/${missing.request()}">${context.text("rejected.of-order")}</a></h2><p><bdi>${context.text("rejected.of-order-text", context.money(missing.deltaMinor(), missing.currency()), context.time(missing.firstAt()))}</bdi></p></div>
 @endfor
 @if(!order.sagas().isEmpty())
 <section class="card" aria-labelledby="sagas"><header><h2 id="sagas">${context.text("common.sagas")}</h2></header>
@@ -43,12 +46,14 @@
 @template.askProvider(context, order.id(), view.askable())
 </section>
 @endif
-@if(context.may("operate") && !view.movable().isEmpty())
-<section class="card" aria-labelledby="correct"><details class="note" open="${order.id().isEmpty() || !order.discrepancies().isEmpty() || PaymentWording.tone(order).equals("fault")}"><summary id="correct">${context.text("ledger.correct")}</summary><p>${context.text("ledger.assign-hint")}</p>
+@if(context.may("operate") && (!view.movable().isEmpty() || !order.id().isEmpty()))
+<section class="card" aria-labelledby="correct"><details class="note" open="${order.id().isEmpty() || !order.discrepancies().isEmpty() || PaymentWording.tone(order).equals("fault")}"><summary id="correct">${context.text("ledger.correct")}</summary>@if(!view.movable().isEmpty())<p>${context.text("ledger.assign-hint")}</p>@endif
 @for(var payment : view.movable().entrySet())
 <form class="filter" method="get" action="/tasks/${payment.getValue().toString()}/correction"><input type="hidden" name="action" value="assign-order"><input type="hidden" name="back" value="${context.address()}">
 <label><span><bdi>${context.text("ledger.move-payment", context.shortened(payment.getKey()))}</bdi></span><input name="orderId" required maxlength="255"></label><button>${context.text("ledger.assign")}…</button></form>
 @endfor
+@if(!order.id().isEmpty())<p><a class="button" href="/ledger/adjust?orderId=${LocalUrls.encode(order.id())}">${context.text("adjust.title")}…</a></p>@endif
 </details></section>
+@elseif(context.may("reconcile"))<p class="small soft">${context.text("adjust.others")}</p>
 @endif
 `)

@@ -11,6 +11,7 @@
 <input type="hidden" name="to" value="${to}">
 <label><span>${context.text("login.current-password")}</span><input class="full" name="old" type="password" autocomplete="current-password" required maxlength="256"></label>
 <label><span>${context.text("login.new-password-at-least")}</span><input class="full" name="fresh" type="password" autocomplete="new-password" required minlength="12" maxlength="256"></label>
+<label><span>${context.text("login.new-password-again")}</span><input class="full" name="again" type="password" autocomplete="new-password" required minlength="12" maxlength="256"></label>
 <button class="main full">${context.text("login.change")}</button>
 </form>
 `)

@@ -12,6 +12,7 @@
 @param TaskList.Filters filters
 @param boolean isFiltered
 @param Set<String> undone
+@param java.util.function.ToIntFunction<String> reports
 @param List<String> askable
 !{boolean isTest = filters.get("test").equals("true"); var undated = filters.with("since", "").with("until", "");}
 @template.layout(context = context, title = context.text("ledger.payments"), search = text, content = @`
@@ -38,7 +39,7 @@
 @for(var line : found.lines())
 !{var summary = line.summary(); String address = PaymentWording.address(line); String name = line.order().isEmpty() ? context.text("payments.no-order") : context.shortened(line.order());}
 <tr data-href="${address.isEmpty() ? null : address}" data-id="${context.truncate(line.order(), 255)}"><th scope="row">@if(address.isEmpty())<bdi>${name}</bdi>@else<a href="${address}"><bdi>${name}</bdi></a>@endif<small><bdi>${context.truncate(line.account(), 64)}</bdi> · <bdi>${context.shortened(line.paymentId())}</bdi></small></th>
-<td data-label="${context.text("common.status")}"><span class="st ${PaymentWording.sign(summary.state())}">${context.label("payment-state", summary.state().code())}</span>@if(undone.contains(line.order()))<div><span class="st warn">${context.text("saga-state.rolled-back")}</span></div>@endif@if(isTest)<small>${context.text("ledger.test")}</small>@endif</td>
+<td data-label="${context.text("common.status")}"><span class="st ${PaymentWording.sign(summary.state())}">${context.label("payment-state", summary.state().code())}</span>@if(undone.contains(line.order()))<div><span class="st warn">${context.text("saga-state.rolled-back")}</span></div>@endif@if(reports.applyAsInt(line.order()) > 0)<div><span class="st warn">${context.text("payments.has-discrepancy", reports.applyAsInt(line.order()))}</span></div>@endif@if(isTest)<small>${context.text("ledger.test")}</small>@endif</td>
 <td class="right money" data-label="${context.text("ledger.amount")}">${PaymentWording.amounts(context, summary.collected())}</td>
 <td class="right money" data-label="${context.text("order.net")}">${PaymentWording.amounts(context, summary.net())}</td>
 <td data-label="${context.text("ledger.delivery")}">@for(var route : summary.deliveries().entrySet())<div><span class="st ${PaymentWording.sign(route.getValue())}">${context.label("ledger-delivery", route.getValue().code())}</span>@if(!route.getKey().equals(context.onlyRoute())) <bdi class="soft">${context.truncate(route.getKey(), 64)}</bdi>@endif</div>@else<span class="soft">${PaymentWording.withoutDeliveries(context, summary)}</span>@endfor</td>

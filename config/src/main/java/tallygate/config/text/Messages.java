@@ -1,6 +1,7 @@
 package tallygate.config.text;
 
 import java.util.ResourceBundle;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,6 +23,10 @@ public final class Messages {
 
     public static Messages of(String name, Language language) {
         return new Messages(ResourceBundle.getBundle("tallygate.messages." + name, language.locale()));
+    }
+
+    public Set<String> keys() {
+        return bundle.keySet();
     }
 
     public boolean has(String key) {

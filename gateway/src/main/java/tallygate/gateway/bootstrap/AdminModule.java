@@ -68,6 +68,7 @@ import tallygate.gateway.admin.api.StatementsApi;
 import tallygate.gateway.admin.api.SystemApi;
 import tallygate.gateway.admin.api.TasksApi;
 import tallygate.gateway.admin.console.ActivityReader;
+import tallygate.gateway.admin.console.AdjustmentPages;
 import tallygate.gateway.admin.console.AlertsPage;
 import tallygate.gateway.admin.console.ApiPage;
 import tallygate.gateway.admin.console.ApprovalPages;
@@ -209,6 +210,7 @@ public final class AdminModule {
                 stores.admin(),
                 stores.operations(),
                 stores.tokens(),
+                stores.rejectedPayments(),
                 runtime,
                 endpoints,
                 routeStatus,
@@ -372,7 +374,12 @@ public final class AdminModule {
         routes.addAll(new AlertsPage(views, overview, incidents).routes());
         routes.addAll(new ManualPages(views).routes());
         var payments = new PaymentListApi(
-                stores.paymentList(), orderLedger(), sagaAdmin(), stores.discrepancies(), orderQueries);
+                stores.paymentList(),
+                orderLedger(),
+                sagaAdmin(),
+                stores.discrepancies(),
+                orderQueries,
+                stores.rejectedPayments());
         var taskPages = new TaskPages(
                 views,
                 operations,
@@ -463,6 +470,7 @@ public final class AdminModule {
         routes.addAll(adjustments.routes());
         routes.addAll(new LedgerCheckApi(stores.ledgerCheck(), stores.ledger(), approvals(), runtime.clock()).routes());
         routes.addAll(new PaymentPages(views, ledger, adjustments, requiresApproval()).routes());
+        routes.addAll(new AdjustmentPages(views, adjustments, this::configSummary, requiresApproval()).routes());
         routes.addAll(new OrdersApi(
                         stores.reconcile().orders(),
                         () -> config().endpoints().stream()
@@ -487,7 +495,7 @@ public final class AdminModule {
         // Endpoints and their keys
         routes.addAll(new RejectedApi(keyService, stores.admin()).routes());
         routes.addAll(new KeysApi(keyService, candidateKeys, stores.revocations()).routes());
-        routes.addAll(new RejectedPages(views, keyService).routes());
+        routes.addAll(new RejectedPages(views, keyService, stores.rejectedPayments()).routes());
         routes.addAll(new EndpointsApi(endpoints).routes());
         routes.addAll(new EndpointPages(
                         views, endpoints, operations, name -> lostWebhooks().ofEndpoint(name), history)

@@ -260,6 +260,7 @@ public final class Gateway {
                 runtime.nanos());
         history = writer;
         jobs.start(writer);
+        jobs.start(intake::table);
         var intakeAlerts = new IntakeAlertsJob(
                 alerts.manager(),
                 stores::openAlerts,

@@ -44,6 +44,12 @@ public record Approval(
         return mayApprove(holds) || holds.test(Permission.OPERATE);
     }
 
+    /** Whether its requester has declined it. */
+    public boolean isWithdrawn() {
+        return state == State.REFUSED
+                && decided.filter(one -> one.by().equals(request.by())).isPresent();
+    }
+
     public record Request(String by, String reason, Instant at) {}
 
     public record Decided(String by, Instant at) {}

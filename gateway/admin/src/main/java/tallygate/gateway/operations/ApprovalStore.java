@@ -2,7 +2,9 @@ package tallygate.gateway.operations;
 
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.TaskId;
 
 /**
@@ -57,6 +59,32 @@ public interface ApprovalStore {
 
     /** Reports the bookings by hand whose request has expired in the last week, and was not made again. Idempotent. */
     void reportExpired();
+
+    /** Ends the open requests whose object has changed, so that nobody is asked to approve them. */
+    void closeOutdated();
+
+    /** In person, or possibly with one of their tokens. */
+    boolean isRequestedBy(long id, Actor user);
+
+    /**
+     * What a request for it would say. Stores nothing.
+     *
+     * @throws StoreException REFUSED if the request would be refused
+     */
+    Sentence preview(OperatorAction action);
+
+    /** Whether a request for it would be accepted now. Pages offer an action only then. */
+    default boolean accepts(OperatorAction action) {
+        try {
+            preview(action);
+            return true;
+        } catch (StoreException e) {
+            if (e.kind() != StoreException.Kind.REFUSED) {
+                throw e;
+            }
+            return false;
+        }
+    }
 
     /** True if approving would end as {@link Outcome#REQUESTER_LOST_RIGHT}. */
     boolean hasRequesterLostRight(Approval request);

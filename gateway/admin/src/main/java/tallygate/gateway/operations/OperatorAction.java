@@ -19,6 +19,13 @@ public sealed interface OperatorAction {
      */
     record ResendTask(TaskId task, String version) implements OperatorAction {}
 
+    /**
+     * Delivers a task that a person had declared booked by hand, because the shop lacks its money.
+     *
+     * @param version the {@code status.epoch.retries} that the requester saw
+     */
+    record TakeBack(TaskId task, String version) implements OperatorAction {}
+
     /** Delivers the missing payment of a discrepancy from its statement row. */
     record DeliverMissing(long discrepancy, long amountMinor, Sentence summary) implements OperatorAction {}
 
@@ -90,7 +97,14 @@ public sealed interface OperatorAction {
             String paymentId,
             String reference,
             boolean isInShop)
-            implements OperatorAction {}
+            implements OperatorAction {
+        /** The key of the part of its preview which says that the order holds less than is refunded. */
+        public static final String EXCEEDS_PAYMENT = "effect.adjust-exceeds";
+
+        public static boolean exceedsPayment(Sentence preview) {
+            return preview.arguments().stream().anyMatch(part -> part.key().equals(EXCEEDS_PAYMENT));
+        }
+    }
 
     /**
      * Holds the tasks that an endpoint has received since its key leaked.

@@ -123,13 +123,6 @@ public final class EndpointService {
                         activeEndpoint.endpoint().bound().maker().isPresent()));
     }
 
-    /** Whether valid callbacks have outweighed the endpoint's rejections on this node. */
-    public boolean hasRecovered(String name) {
-        return intake.findActive(name)
-                .filter(active -> active.meters().hasRecovered())
-                .isPresent();
-    }
-
     /** Writes an audit entry, then submits a signed test callback. */
     public Tried send(String name, Trial trial, Actor actor) throws InterruptedException {
         Optional<ActiveEndpoint> active = intake.findActive(name);

@@ -114,7 +114,6 @@ public final class Reverification {
         count(rejection.endpoint(), verified);
         if (verified instanceof ReverificationResult.Taken) {
             active.get().monitor().endIfUnconfirmed();
-            active.get().meters().acceptedAgain();
         }
         return verified;
     }

@@ -88,6 +88,12 @@ public enum TaskEvent {
     RESOLVE(Cause.OPERATOR, move(PENDING, CANCELLED), move(HELD, REJECTED), move(FAILED, RESOLVED)),
     /** Sends it once more. A replay, the outcome probe and the repair of a plugin's order of events do so too. */
     RESEND(Cause.OPERATOR, move(List.of(DELIVERED, SUPPRESSED), PENDING)),
+    /** Resolving a task that an operator is sending again leaves it delivered, as it was. */
+    END_RESEND(Cause.OPERATOR, move(List.of(PENDING, FAILED), DELIVERED)),
+
+    /** The receiver lacks the money that a person had declared booked by hand. */
+    TAKE_BACK(Cause.OPERATOR, move(List.of(RESOLVED, CANCELLED), PENDING)),
+
     /** Ends a hold. "The shop has it" does too, and booking then ignores the task. */
     RELEASE(Cause.OPERATOR, move(HELD, PENDING)),
     /** Confirms that a suspect is real. One that is neither held nor failed loses only its mark. */

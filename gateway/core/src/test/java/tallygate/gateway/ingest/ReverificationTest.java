@@ -120,21 +120,6 @@ class ReverificationTest {
     }
 
     @Test
-    void anEndpointHasRecoveredOnceAllItsRejectedRequestsAreAccepted() throws InterruptedException {
-        rig.post("forged evt_1 100");
-        rig.post("forged evt_2 100");
-        long first = kept("forged evt_1 100");
-        long second = kept("forged evt_2 100");
-        fixKey();
-
-        reverification.verify(first, ANNA);
-        assertThat(rig.intake.endpointService(rig.store).hasRecovered("shop")).isFalse();
-
-        reverification.verify(second, ANNA);
-        assertThat(rig.intake.endpointService(rig.store).hasRecovered("shop")).isTrue();
-    }
-
-    @Test
     void verifyingTwiceStoresOnce() throws InterruptedException {
         long id = kept("forged evt_1 100");
         fixKey();

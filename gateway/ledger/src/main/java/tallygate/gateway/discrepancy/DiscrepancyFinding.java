@@ -3,6 +3,9 @@ package tallygate.gateway.discrepancy;
 import java.time.LocalDate;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tallygate.callback.Sentence;
 import tallygate.gateway.task.TaskRow;
 
@@ -21,6 +24,7 @@ import tallygate.gateway.task.TaskRow;
  * @param detail for the operator, without secrets or payload; truncated to 1000 characters
  * @param day the statement day that it keeps incomplete
  * @param sentence the detail in any language
+ * @param otherOrders those that it concerns too; stored, but not read back
  */
 public record DiscrepancyFinding(
         String kind,
@@ -35,7 +39,8 @@ public record DiscrepancyFinding(
         String detail,
         Optional<LocalDate> day,
         Sentence sentence,
-        Delivery delivery) {
+        Delivery delivery,
+        Set<String> otherOrders) {
     /** The sentence about an unpaid order whose total, its only argument, has no currency. */
     public static final String UNPAID_TOTAL = "finding.order-unpaid-total";
 
@@ -88,7 +93,8 @@ public record DiscrepancyFinding(
                 detail.english(),
                 Optional.empty(),
                 detail,
-                Delivery.UNAVAILABLE);
+                Delivery.UNAVAILABLE,
+                Set.of());
     }
 
     /** The same, with a detail in English only. */
@@ -118,7 +124,26 @@ public record DiscrepancyFinding(
                 detail,
                 day,
                 sentence,
-                delivery);
+                delivery,
+                otherOrders);
+    }
+
+    public DiscrepancyFinding alsoAbout(Stream<String> orders) {
+        return new DiscrepancyFinding(
+                kind,
+                source,
+                reference,
+                statement,
+                task,
+                bizId,
+                oursMinor,
+                theirsMinor,
+                currency,
+                detail,
+                day,
+                sentence,
+                delivery,
+                orders.filter(order -> !order.isEmpty() && !order.equals(bizId)).collect(Collectors.toSet()));
     }
 
     public DiscrepancyFinding withOurs(OptionalLong minor, String currency) {
@@ -131,8 +156,20 @@ public record DiscrepancyFinding(
 
     public DiscrepancyFinding withAmounts(OptionalLong ours, OptionalLong theirs, String currency) {
         return new DiscrepancyFinding(
-                kind, source, reference, statement, task, bizId, ours, theirs, currency, detail, day, sentence,
-                delivery);
+                kind,
+                source,
+                reference,
+                statement,
+                task,
+                bizId,
+                ours,
+                theirs,
+                currency,
+                detail,
+                day,
+                sentence,
+                delivery,
+                otherOrders);
     }
 
     /** Without this, a finding counts for the day of its task. */
@@ -150,6 +187,7 @@ public record DiscrepancyFinding(
                 detail,
                 Optional.of(day),
                 sentence,
-                delivery);
+                delivery,
+                otherOrders);
     }
 }

@@ -62,6 +62,11 @@ public record DiscrepancyQuery(
         return new DiscrepancyQuery(statuses, Optional.of(account), kind, order, task, from, through, before, limit);
     }
 
+    public DiscrepancyQuery ofKind(DiscrepancyKind wanted) {
+        return new DiscrepancyQuery(
+                statuses, source, Optional.of(wanted.code()), order, task, from, through, before, limit);
+    }
+
     public DiscrepancyQuery ofOrder(String number) {
         return new DiscrepancyQuery(statuses, source, kind, Optional.of(number), task, from, through, before, limit);
     }

@@ -1,7 +1,9 @@
 package tallygate.gateway.discrepancy;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
@@ -78,6 +80,9 @@ public interface DiscrepancyStore {
     Optional<DiscrepancyRow> find(long id);
 
     List<DiscrepancyRow> list(DiscrepancyQuery query);
+
+    /** For each of these orders, how many unresolved discrepancies concern it. */
+    ToIntFunction<String> openOfOrders(Collection<String> orders);
 
     /** Counts unresolved discrepancies by source and kind. */
     List<Count> counts();

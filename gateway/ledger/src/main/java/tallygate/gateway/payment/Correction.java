@@ -32,4 +32,11 @@ public sealed interface Correction {
             case UndoVoid _ -> task.booking().asRestored();
         };
     }
+
+    /**
+     * Which corrections a task can take now.
+     *
+     * @param order the one that its payment is on
+     */
+    record Target(String order, boolean canVoid, boolean canUndoVoid) {}
 }

@@ -241,11 +241,14 @@ public final class ShopComparison {
 
     /** The order of the movement's last entry, or else the one that the provider names; empty if neither has one. */
     public String order(ShopMovement movement) {
+        return orders(movement).findFirst().orElse("");
+    }
+
+    /** All that the provider or the ledger has had the movement on. */
+    public Stream<String> orders(ShopMovement movement) {
         return Stream.concat(
-                        entries(movement).reversed().stream().map(Entry::order),
-                        payment.facts().stream().filter(movement::includes).map(orders::named))
-                .findFirst()
-                .orElse("");
+                entries(movement).reversed().stream().map(Entry::order),
+                payment.facts().stream().filter(movement::includes).map(orders::named));
     }
 
     /** The baselines of a movement whose present state an operator is told of. */

@@ -48,6 +48,8 @@ final class OtherNameReport {
                         open.map(DiscrepancyFinding::reference).orElse(route + " #" + (earlier.size() + 1)),
                         "probe",
                         Sentence.of("probe.other-name", route).then(Sentence.of(LISTED, listed)))
+                .about(first.id().value(), "")
+                .alsoAbout(tasks.stream().map(TaskRow::bizId))
                 .about(first.id().value(), first.bizId()));
     }
 

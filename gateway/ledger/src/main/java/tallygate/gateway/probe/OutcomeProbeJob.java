@@ -23,6 +23,7 @@ import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
+import tallygate.gateway.discrepancy.DiscrepancyRule;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
@@ -237,6 +238,29 @@ public final class OutcomeProbeJob implements ProbeJob {
         discrepancies.open(DiscrepancyFinding.ofTask(KIND, probe.task(), "probe", detail));
         probes.settle(id, ProbeStore.Answer.NOT_APPLIED, Sentence.of("outcome.discrepancy-opened"), false);
         alert(probe, detail.english());
+    }
+
+    /**
+     * The rule of a delivery's {@code effect-missing}. A question is forgotten only after a yes, so a delivered task
+     * without one is confirmed.
+     */
+    public static DiscrepancyRule rule(ProbeStore probes, AdminStore tasks) {
+        return open -> {
+            DiscrepancyFinding finding = open.finding();
+            Optional<TaskRow> task = finding.task().stream()
+                    .mapToObj(TaskId::new)
+                    .filter(id -> finding.statement().equals("probe")
+                            && finding.reference().equals(id.toString()))
+                    .findAny()
+                    .flatMap(tasks::find);
+            return task.map(row -> DiscrepancyRule.Verdict.goneIf(
+                            row.status() == TaskStatus.SUCCESS
+                                    && probes.find(row.id())
+                                            .filter(known -> known.answer() != ProbeStore.Answer.APPLIED)
+                                            .isEmpty(),
+                            "outcome.note.shop-has-it"))
+                    .orElse(DiscrepancyRule.Verdict.UNKNOWN);
+        };
     }
 
     /** A guarded update: a task whose status has changed meanwhile is left alone. */

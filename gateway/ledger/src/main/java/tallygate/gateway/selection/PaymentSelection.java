@@ -15,6 +15,9 @@ import tallygate.callback.Outcome;
 import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
+import tallygate.gateway.discrepancy.DiscrepancyRow;
+import tallygate.gateway.discrepancy.DiscrepancyRule;
+import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.Fact;
@@ -138,8 +141,18 @@ public final class PaymentSelection {
                         : new Outcome.Park(Sentence.of("outcome.just-selected"), PAUSE_MIN));
     }
 
-    /** Decides again about the payment of a task that no route has selected, and returns whether one has it now. */
-    boolean reconsider(TaskId id) {
+    /**
+     * The rule of {@code not-selected}, which also delivers the payment if a changed expression or a late event selects
+     * it. It leaves one that an operator has taken on, who may be booking it by hand.
+     */
+    public DiscrepancyRule.Verdict review(DiscrepancyRow open) {
+        OptionalLong task = open.finding().task();
+        return DiscrepancyRule.Verdict.goneIf(
+                open.status() == DiscrepancyStatus.OPEN && task.isPresent() && reconsider(new TaskId(task.getAsLong())),
+                "outcome.note.selected");
+    }
+
+    private boolean reconsider(TaskId id) {
         Optional<TaskRow> found = payments.task(id);
         if (found.isEmpty()) {
             return false;

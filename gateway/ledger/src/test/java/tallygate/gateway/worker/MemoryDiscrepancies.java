@@ -1,8 +1,10 @@
 package tallygate.gateway.worker;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
@@ -53,6 +55,11 @@ final class MemoryDiscrepancies implements DiscrepancyStore {
     @Override
     public long countUnfetchedEvents() {
         return 0;
+    }
+
+    @Override
+    public ToIntFunction<String> openOfOrders(Collection<String> orders) {
+        throw new UnsupportedOperationException();
     }
 
     @Override

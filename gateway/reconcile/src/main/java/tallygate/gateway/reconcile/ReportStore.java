@@ -109,6 +109,15 @@ public interface ReportStore {
     List<DiscrepancyRow> approvedDeliveries();
 
     /**
+     * @param changedAt of the latest change
+     * @param lacksMoney the day has an open discrepancy about a movement that a run might recover
+     */
+    record ChangedDay(String source, LocalDate day, Instant changedAt, boolean lacksMoney) {}
+
+    /** The days with an open discrepancy whose movement or order has changed since a run last found it. */
+    List<ChangedDay> changedDays();
+
+    /**
      * Withdraws an approval that could not be carried out, and says why in the discrepancy's note and the audit log.
      * Does nothing if the discrepancy has changed since it was read.
      */

@@ -1,8 +1,10 @@
 package tallygate.gateway.bootstrap.jobs;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -23,9 +25,14 @@ import tallygate.gateway.bootstrap.factory.ConfiguredAccounts;
 import tallygate.gateway.bootstrap.factory.PrivacyFactory;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.bootstrap.factory.SelectionFactory;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
+import tallygate.gateway.discrepancy.DiscrepancyReview;
+import tallygate.gateway.discrepancy.DiscrepancyRule;
 import tallygate.gateway.history.HistoryWriter;
+import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.mysql.ClockRepair;
 import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.mysql.ingest.RejectedPayments;
 import tallygate.gateway.mysql.reconcile.MySqlOrderCheckStore;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.BulkRetryRunner;
@@ -33,13 +40,16 @@ import tallygate.gateway.operations.OpenDiscrepanciesJob;
 import tallygate.gateway.operations.RevocationJob;
 import tallygate.gateway.order.PaymentList;
 import tallygate.gateway.payment.LedgerState;
+import tallygate.gateway.payment.check.LedgerMonitor;
 import tallygate.gateway.privacy.PayloadKeyJob;
+import tallygate.gateway.probe.OutcomeProbeJob;
 import tallygate.gateway.reconcile.recovery.GapCheckJob;
 import tallygate.gateway.reconcile.recovery.GapCheckPace;
 import tallygate.gateway.reconcile.recovery.InquiryJob;
 import tallygate.gateway.reconcile.recovery.OrderQueryAlerts;
 import tallygate.gateway.reconcile.recovery.WebhookSettingsCheck;
 import tallygate.gateway.reconcile.run.ApprovedDeliveriesJob;
+import tallygate.gateway.reconcile.run.MovementRules;
 import tallygate.gateway.reconcile.run.WaitingDaysJob;
 import tallygate.gateway.response.ResponseForms;
 import tallygate.gateway.runtime.BackgroundJob;
@@ -47,7 +57,6 @@ import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.selection.StuckEntriesJob;
-import tallygate.gateway.selection.UnselectedPaymentsJob;
 import tallygate.gateway.worker.monitor.OutageFollowUp;
 
 /** The schedule of the housekeeping that every node runs. Nodes share the work through row locks and leases. */
@@ -160,13 +169,15 @@ public final class MaintenanceJobs implements AutoCloseable {
                 "outage-follow-up",
                 OutageFollowUp.INTERVAL,
                 new OutageFollowUp(stores.backoff(), this::synchronousRoutes)::run);
-        var unselected = new UnselectedPaymentsJob(SelectionFactory.selection(config, stores), stores.discrepancies());
-        jobs.schedule("unselected-payments", UnselectedPaymentsJob.INTERVAL, () -> {
-            if (config.get().routes().values().stream()
-                    .anyMatch(route -> route.select().isPresent())) {
-                unselected.run();
-            }
-        });
+        Map<DiscrepancyKind, DiscrepancyRule> rules =
+                new HashMap<>(MovementRules.of(stores.reconcile().statements()));
+        rules.put(DiscrepancyKind.NOT_SELECTED, SelectionFactory.selection(config, stores)::review);
+        rules.put(DiscrepancyKind.LEDGER_DIFFERS, LedgerMonitor.rule(stores.ledgerCheck()));
+        rules.put(DiscrepancyKind.EFFECT_MISSING, OutcomeProbeJob.rule(stores.probes(), stores.admin()));
+        jobs.schedulePaced(
+                "discrepancy-review",
+                DiscrepancyReview.INTERVAL,
+                new DiscrepancyReview(stores.discrepancies(), rules, runtime.nanos())::run);
         StuckEntriesJob stuck = factory.stuckEntries();
         jobs.schedulePaced(
                 "stuck-entries",
@@ -180,6 +191,21 @@ public final class MaintenanceJobs implements AutoCloseable {
 
     public void start(ApprovalStore approvals) {
         jobs.schedule("expired-requests", Duration.ofMinutes(10), approvals::reportExpired);
+        jobs.schedule("outdated-requests", Duration.ofMinutes(1), approvals::closeOutdated);
+    }
+
+    /** A start or a reload may have brought the key that a rejected payment was signed with. */
+    public void start(Supplier<EndpointTable> endpoints) {
+        RejectedPayments rejected = stores.rejectedPayments();
+        var seen = new AtomicReference<EndpointTable>();
+        jobs.schedulePaced("rejected-payments", RejectedPayments.INTERVAL, () -> {
+            EndpointTable table = endpoints.get();
+            if (!table.equals(seen.get())) {
+                rejected.readDoubtfulAgain();
+                seen.set(table);
+            }
+            return rejected.readNew(table.endpoints()) ? NextRun.NOW : NextRun.after(RejectedPayments.INTERVAL);
+        });
     }
 
     public void start(HistoryWriter history) {

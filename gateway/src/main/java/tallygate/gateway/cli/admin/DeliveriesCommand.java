@@ -186,8 +186,9 @@ public final class DeliveriesCommand {
     }
 
     @Command(mixinStandardHelpOptions = true)
-    int resend(@Mixin Target target, @Mixin ReasonOption why) {
-        return target.gateway.request(target.post(DeliveryLookup.ONLY_DELIVERY, "/force", why.reason));
+    int resend(@Mixin Target target, @Mixin ReasonOption why, @Option(names = "--shop-lacks-it") boolean shopLacksIt) {
+        return target.gateway.request(target.post(
+                DeliveryLookup.ONLY_DELIVERY, shopLacksIt ? "/force?shopLacksIt=true" : "/force", why.reason));
     }
 
     private static String changed(JsonNode delivery) {

@@ -59,6 +59,9 @@ final class LedgerAdjustCommand implements Callable<Integer> {
 
         @Option(names = "--booked", descriptionKey = "ledger-booked")
         boolean isBooked;
+
+        @Option(names = "--exceeds-payment", descriptionKey = "ledger-exceeds")
+        boolean exceedsPayment;
     }
 
     @Override
@@ -70,13 +73,22 @@ final class LedgerAdjustCommand implements Callable<Integer> {
             throw gateway.usageError(message("ledger.adjust-usage"));
         }
         Map<String, Object> body = new HashMap<>(Map.of(
-                "endpoint", movement.endpoint,
-                "orderId", movement.order,
-                "kind", movement.kind,
-                "amountMinor", minor(movement),
-                "currency", movement.currency,
-                "booked", movement.isBooked,
-                "reason", correction.reason(gateway)));
+                "endpoint",
+                movement.endpoint,
+                "orderId",
+                movement.order,
+                "kind",
+                movement.kind,
+                "amountMinor",
+                minor(movement),
+                "currency",
+                movement.currency,
+                "booked",
+                movement.isBooked,
+                "exceedsPayment",
+                movement.exceedsPayment,
+                "reason",
+                correction.reason(gateway)));
         movement.time.ifPresent(time -> body.put("occurredAt", time));
         movement.payment.ifPresent(id -> body.put("paymentId", id));
         movement.reference.ifPresent(id -> body.put("reference", id));

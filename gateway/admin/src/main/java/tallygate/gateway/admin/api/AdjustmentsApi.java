@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
+import tallygate.callback.Sentence;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
@@ -20,11 +21,13 @@ import tallygate.gateway.admin.web.Input;
 import tallygate.gateway.admin.web.Parameter;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.admin.web.ValueType;
+import tallygate.gateway.audit.Actor;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.payment.Correction;
+import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.signature.LetterCase;
@@ -48,6 +51,7 @@ public final class AdjustmentsApi {
      * @param paymentId the provider's id of the payment that it belongs to
      * @param reference the provider's id of the movement; a webhook that reports it later is not booked again
      * @param booked true if the receivers have it already, so that it is not delivered
+     * @param exceedsPayment true to confirm a refund of more than its order holds
      */
     public record LedgerAdjustment(
             String endpoint,
@@ -59,6 +63,7 @@ public final class AdjustmentsApi {
             Optional<String> paymentId,
             Optional<String> reference,
             @Input(Input.Rule.NOT_EMPTY) Optional<Boolean> booked,
+            Optional<Boolean> exceedsPayment,
             String reason) {}
 
     /** @param entries those that the correction would add, or whose empty order it would fill */
@@ -103,7 +108,27 @@ public final class AdjustmentsApi {
     }
 
     private AdminResponse adjust(AdminRequest call) {
-        LedgerAdjustment wanted = call.body(LedgerAdjustment.class);
+        return TasksApi.requested(approvals, request(call.body(LedgerAdjustment.class), call.actor()));
+    }
+
+    /** Returns the id of the request. */
+    public long request(LedgerAdjustment wanted, Actor actor) {
+        OperatorAction.Adjust action = action(wanted);
+        String reason = TasksApi.reason(wanted.reason());
+        if (action.kind() == EffectKind.REFUNDED && !wanted.exceedsPayment().orElse(false)) {
+            Sentence preview = approvals.preview(action);
+            if (OperatorAction.Adjust.exceedsPayment(preview)) {
+                throw ProblemException.conflict("error.exceeds-payment", preview);
+            }
+        }
+        return approvals.request(action, actor, reason);
+    }
+
+    public Sentence preview(LedgerAdjustment wanted) {
+        return approvals.preview(action(wanted));
+    }
+
+    private OperatorAction.Adjust action(LedgerAdjustment wanted) {
         EffectKind kind = EffectKind.of(LedgerApi.id("kind", wanted.kind()))
                 .filter(known -> known.sign() != 0)
                 .orElseThrow(() -> ProblemException.badRequest("kind", "ledger.invalid-choice", movingKinds()));
@@ -121,7 +146,7 @@ public final class AdjustmentsApi {
         if (time.isAfter(now.plus(Duration.ofDays(1)))) {
             throw ProblemException.badRequest("occurredAt", "ledger.future-time");
         }
-        var action = new OperatorAction.Adjust(
+        return new OperatorAction.Adjust(
                 LedgerApi.id("endpoint", wanted.endpoint()),
                 LedgerApi.id("orderId", wanted.orderId()),
                 kind,
@@ -131,7 +156,6 @@ public final class AdjustmentsApi {
                 wanted.paymentId().map(id -> LedgerApi.id("paymentId", id)).orElse(""),
                 wanted.reference().map(id -> LedgerApi.id("reference", id)).orElse(""),
                 wanted.booked().orElse(false));
-        return TasksApi.requested(approvals, approvals.request(action, call.actor(), TasksApi.reason(wanted.reason())));
     }
 
     private static String movingKinds() {
@@ -142,8 +166,16 @@ public final class AdjustmentsApi {
     }
 
     private AdminResponse undoVoid(AdminRequest call) {
-        var action = new OperatorAction.UndoVoid(new TaskId(call.id("id")));
-        return TasksApi.requested(approvals, approvals.request(action, call.actor(), TasksApi.reason(call)));
+        return TasksApi.requested(approvals, requestUndo(call, TasksApi.reason(call)));
+    }
+
+    public long requestUndo(AdminRequest call, String reason) {
+        return approvals.request(new OperatorAction.UndoVoid(new TaskId(call.id("id"))), call.actor(), reason);
+    }
+
+    /** The order's entries, oldest first. */
+    public List<LedgerRow> entriesOf(String order) {
+        return ledger.ofOrder(order);
     }
 
     /** The correction that the query parameters name. */

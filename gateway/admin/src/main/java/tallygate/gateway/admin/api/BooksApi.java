@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -434,13 +435,18 @@ public final class BooksApi {
         DiscrepancyMoves.runAgain(statements, source, Period.of(period.last()));
     }
 
-    private static long minor(String field, @Nullable String amount, String currency) {
+    /** Also reads an amount as the console prints it, such as {@code 1,097.78}. */
+    public static long minor(String field, @Nullable String amount, String currency) {
         int decimals = Amounts.decimals(currency);
-        if (amount == null
-                || !amount.strip().matches("-?\\d{1,14}" + (decimals == 0 ? "" : "(\\.\\d{1," + decimals + "})?"))) {
+        String typed = amount == null
+                ? ""
+                : amount.strip().replace('−', '-').replaceFirst("^" + Pattern.quote(currency) + "\\s*", "");
+        // With three decimals, 1,500 may mean one and a half.
+        String grouped = decimals == 3 ? "" : "|[1-9]\\d{0,2}(,\\d{3}){1,3}";
+        if (!typed.matches("-?(\\d{1,14}" + grouped + ")" + (decimals == 0 ? "" : "(\\.\\d{1," + decimals + "})?"))) {
             throw ProblemException.badRequest(field, "error.invalid-amount", decimals);
         }
-        return Amounts.minor(new BigDecimal(amount.strip()), currency);
+        return Amounts.minor(new BigDecimal(typed.replace(",", "")), currency);
     }
 
     public AdminResponse export(AdminRequest call, Language language) {

@@ -1,6 +1,7 @@
 package tallygate.gateway.admin.api;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import tallygate.gateway.admin.web.ProblemException;
@@ -66,15 +67,27 @@ public final class DiscrepancyMoves {
      * vain and roll back unreported. A saga that a payment has started does not wait for money.
      */
     private void requireNoRerun(long discrepancy) {
-        Optional<SagaAdminStore.Row> rerun = store.find(discrepancy)
-                .flatMap(DiscrepanciesApi::sagaOf)
-                .flatMap(saga -> sagas.find(saga.rerun()))
-                .filter(saga -> saga.task().isEmpty()
-                        && (saga.status() == SagaStatus.CREATED || saga.status() == SagaStatus.RUNNING));
+        Optional<SagaAdminStore.Row> rerun = store.find(discrepancy).flatMap(this::unfinishedRerun);
         if (rerun.isPresent()) {
             throw ProblemException.conflict(
                     "error.rerun-unfinished", discrepancy, rerun.get().id());
         }
+    }
+
+    public Optional<SagaAdminStore.Row> unfinishedRerun(DiscrepancyRow discrepancy) {
+        return DiscrepanciesApi.sagaOf(discrepancy)
+                .flatMap(saga -> sagas.find(saga.rerun()))
+                .filter(saga -> saga.task().isEmpty()
+                        && (saga.status() == SagaStatus.CREATED || saga.status() == SagaStatus.RUNNING));
+    }
+
+    /** Whether the ledger has the movement that a discrepancy calls missing. */
+    public boolean isInLedger(DiscrepancyRow missing) {
+        return statements
+                .byEffects(missing.finding().source(), List.of(missing.finding().reference()))
+                .values()
+                .stream()
+                .anyMatch(local -> !local.isVoided());
     }
 
     /** Waits a moment, so that the next page shows the result. The change that it follows is stored either way. */

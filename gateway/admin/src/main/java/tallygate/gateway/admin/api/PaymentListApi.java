@@ -3,6 +3,7 @@ package tallygate.gateway.admin.api;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
@@ -13,6 +14,7 @@ import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.mysql.ingest.RejectedPayments;
 import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentList;
 import tallygate.gateway.order.PaymentSummary;
@@ -56,8 +58,9 @@ public final class PaymentListApi {
             String orderId,
             String state,
             List<NetAmount> net,
-            List<RouteDelivery> deliveries) {
-        static ListedPayment of(PaymentLine line) {
+            List<RouteDelivery> deliveries,
+            int openDiscrepancies) {
+        static ListedPayment of(PaymentLine line, int openDiscrepancies) {
             PaymentSummary summary = line.summary();
             return new ListedPayment(
                     line.time(),
@@ -67,7 +70,8 @@ public final class PaymentListApi {
                     line.order(),
                     summary.state().code(),
                     netOf(summary),
-                    deliveriesOf(summary));
+                    deliveriesOf(summary),
+                    openDiscrepancies);
         }
     }
 
@@ -120,13 +124,16 @@ public final class PaymentListApi {
     private final SagaAdminStore sagas;
     private final DiscrepancyStore discrepancies;
     private final OrderQueryService queries;
+    private final RejectedPayments rejected;
 
     public PaymentListApi(
             PaymentList payments,
             OrderLedger orders,
             SagaAdminStore sagas,
             DiscrepancyStore discrepancies,
-            OrderQueryService queries) {
+            OrderQueryService queries,
+            RejectedPayments rejected) {
+        this.rejected = rejected;
         this.payments = payments;
         this.orders = orders;
         this.sagas = sagas;
@@ -188,10 +195,13 @@ public final class PaymentListApi {
                 queries.history(id));
     }
 
-    /** Whether a saga or a query names the order, which then has a page even without a payment. */
+    /** Whether a saga, a query, a discrepancy or a rejected webhook names the order, which then has a page even without a payment. */
     public boolean hasHistory(String order) {
         return !order.isEmpty()
-                && !(sagasOf(order).isEmpty() && queries.history(order).isEmpty());
+                && !(sagasOf(order).isEmpty()
+                        && queries.history(order).isEmpty()
+                        && rejectedOf(order).isEmpty()
+                        && discrepancies.openOfOrders(List.of(order)).applyAsInt(order) == 0);
     }
 
     /** The unresolved ones. A held event can have one before it has its order. */
@@ -209,12 +219,23 @@ public final class PaymentListApi {
         Optional<String> order = call.get(OF_ORDER);
         PaymentList.Found found = payments.search(
                 text.isEmpty() ? order.orElse("") : text, isTest(call), call.get(LedgerApi.AFTER), call.limit());
+        ToIntFunction<String> open = openDiscrepancies(found);
         return AdminResponse.ok(new Page<>(
                 found.lines().stream()
                         .filter(line -> order.map(line.order()::equals).orElse(true))
-                        .map(ListedPayment::of)
+                        .map(line -> ListedPayment.of(line, open.applyAsInt(line.order())))
                         .toList(),
                 found.next().map(LedgerStore.Cursor::text)));
+    }
+
+    public List<RejectedPayments.Missing> rejectedOf(String order) {
+        return rejected.missingOf(order);
+    }
+
+    /** By order. */
+    public ToIntFunction<String> openDiscrepancies(PaymentList.Found found) {
+        return discrepancies.openOfOrders(
+                found.lines().stream().map(PaymentLine::order).toList());
     }
 
     private AdminResponse summary(AdminRequest call) {

@@ -45,6 +45,9 @@ public final class TasksApi {
     private static final Parameter<String> ORDER = Parameter.text("bizId", "order number, exactly");
     private static final Parameter<String> EVENT = Parameter.text("eventId", "event id, exactly");
 
+    private static final Parameter<Boolean> SHOP_LACKS_IT = Parameter.flag(
+            "shopLacksIt",
+            "true to deliver a task that was declared booked by hand, although the shop lacks its money");
     private static final Parameter<TaskId> AFTER =
             Parameter.after(Parameter.AFTER_ID.type().map(TaskId::new));
 
@@ -124,6 +127,7 @@ public final class TasksApi {
                         .body(Why.class)
                         .responseType(TaskView.class),
                 AdminRoute.post("/api/v1/tasks/{id}/force", Permission.OPERATE, "tasks.resend", this::force)
+                        .query(SHOP_LACKS_IT)
                         .body(Why.class)
                         .responseType(Asked.class)
                         .requiringConfirmation(),
@@ -198,7 +202,7 @@ public final class TasksApi {
     }
 
     private AdminResponse force(AdminRequest call) {
-        return requested(approvals, requestResend(find(call), call.actor(), reason(call)));
+        return requested(approvals, requestResend(find(call), call.is(SHOP_LACKS_IT), call.actor(), reason(call)));
     }
 
     /**
@@ -250,12 +254,29 @@ public final class TasksApi {
         return reported(store.releaseUnsent(seen.id(), actor, Sentence.verbatim(reason)));
     }
 
-    /** Requests approval to resend a delivered task. */
-    public long requestResend(TaskRow seen, Actor actor, String reason) {
-        if (!seen.allows(TaskEvent.RESEND)) {
-            throw ProblemException.conflict("error.not-delivered", seen.id(), seen.status());
+    /** Requests approval to resend a delivered task, or to deliver one that was declared booked by hand. */
+    public long requestResend(TaskRow seen, boolean shopLacksIt, Actor actor, String reason) {
+        OperatorAction action = resendOf(seen)
+                .orElseThrow(() -> ProblemException.conflict("error.not-delivered", seen.id(), seen.status()));
+        if (action instanceof OperatorAction.TakeBack && !shopLacksIt) {
+            throw ProblemException.conflict("error.take-back-unconfirmed", seen.id());
         }
-        return approvals.request(new ResendTask(seen.id(), TaskView.of(seen).version()), actor, reason);
+        return approvals.request(action, actor, reason);
+    }
+
+    /** Whether {@link #requestResend} would succeed. */
+    public boolean canResend(TaskRow seen) {
+        return resendOf(seen).filter(approvals::accepts).isPresent();
+    }
+
+    private static Optional<OperatorAction> resendOf(TaskRow seen) {
+        String version = TaskView.of(seen).version();
+        if (seen.allows(TaskEvent.TAKE_BACK)
+                && !seen.payment().ledger().effect().isEmpty()) {
+            return Optional.of(new OperatorAction.TakeBack(seen.id(), version));
+        }
+        return Optional.<OperatorAction>of(new ResendTask(seen.id(), version))
+                .filter(_ -> seen.allows(TaskEvent.RESEND));
     }
 
     static String reason(AdminRequest call) {

@@ -38,6 +38,7 @@ public final class ApprovalPages {
     }
 
     private AdminResponse approvals(AdminRequest call) {
+        approvals.closeOutdated();
         PageContext context = views.context(call);
         List<Listing.Row> rows = approvals.list(100).stream()
                 .map(approval -> new Listing.Row(
@@ -65,18 +66,24 @@ public final class ApprovalPages {
     private static Cell state(PageContext context, Approval approval) {
         return switch (approval.state()) {
             case OPEN ->
-                Cell.withIcon("person", context.text("approval.pending-expires", context.ago(approval.expiresAt())));
+                !context.now().isBefore(approval.expiresAt())
+                        ? Cell.withIcon("idle", context.text("approval.state-expired"))
+                        : Cell.withIcon(
+                                "person", context.text("approval.pending-expires", context.ago(approval.expiresAt())));
             case DONE -> Cell.withIcon("good", context.text("approval.approved"));
-            case REFUSED -> Cell.withIcon("failed", context.text("common.declined"));
+            case REFUSED ->
+                approval.isWithdrawn()
+                        ? Cell.withIcon("idle", context.text("approval.state-withdrawn"))
+                        : Cell.withIcon("failed", context.text("common.declined"));
             case OVERTAKEN -> Cell.withIcon("warn", context.text("approval.outdated-not-executed"));
         };
     }
 
     private AdminResponse approval(AdminRequest call) {
+        approvals.closeOutdated();
         Approval approval =
                 approvals.find(call.id("id")).orElseThrow(() -> ProblemException.notFound("error.no-approval"));
-        boolean isOwn = approvals.isRequired()
-                && approval.request().by().equals(call.actor().name());
+        boolean isOwn = approvals.isRequired() && approvals.isRequestedBy(approval.id(), call.actor());
         boolean hasLostRight = approvals.hasRequesterLostRight(approval);
         return views.page(
                 call,
@@ -88,7 +95,15 @@ public final class ApprovalPages {
         boolean isDone = ApprovalsApi.decide(
                 approvals, call, call.id("id"), isApproved, call.form("reason").orElse(""));
         Notice notice = isDone
-                ? Notice.done(isApproved ? "approval.approved-executed" : "approval.declined")
+                ? Notice.done(
+                        isApproved
+                                ? "approval.approved-executed"
+                                : approvals
+                                                .find(call.id("id"))
+                                                .filter(Approval::isWithdrawn)
+                                                .isPresent()
+                                        ? "approval.withdrawn"
+                                        : "approval.declined")
                 : Notice.notDone("approval.request-again");
         return notice.showOn(call, "/approvals/" + call.id("id"));
     }

@@ -57,8 +57,10 @@ public final class DeliveryActions {
         }
         return switch (action) {
             case "settle" -> {
-                tasks.transition(task, TaskStatus.COMPENSATED, call.actor(), call.formReason());
-                yield Notice.done("notice.delivery-closed").showOnFormPage(call, order);
+                TaskRow after = tasks.transition(task, TaskStatus.COMPENSATED, call.actor(), call.formReason());
+                yield Notice.done(
+                                after.status() == TaskStatus.SUCCESS ? "notice.resend-ended" : "notice.delivery-closed")
+                        .showOnFormPage(call, order);
             }
             case "release" ->
                 tasks.release(task, call.actor(), call.formReason()) instanceof TasksApi.Released.Asked asked
@@ -69,8 +71,9 @@ public final class DeliveryActions {
                 tasks.shopHasIt(task, call.actor(), call.formReason());
                 yield Notice.done("notice.shop-has-it").showOnFormPage(call, order);
             }
-            case "force" -> {
-                long approval = tasks.requestResend(task, call.actor(), optionalReason(call));
+            case "force", "take-back" -> {
+                long approval =
+                        tasks.requestResend(task, action.equals("take-back"), call.actor(), optionalReason(call));
                 yield tasks.requiresApproval()
                         ? awaitApproval(call, approval)
                         : Notice.done("notice.resent").showOnFormPage(call, order);

@@ -34,8 +34,11 @@ import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.payment.HandQuestion;
+import tallygate.gateway.payment.hand.AdjustmentPlanner;
 import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.response.FormReport;
+import tallygate.gateway.response.StoredForm.Verdict;
 import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.saga.store.SagaAdminStore;
 import tallygate.gateway.task.TaskId;
@@ -102,10 +105,11 @@ public final class DiscrepancyPages {
                         context.text("common.order"),
                         context.text("common.kind"),
                         context.text("discrepancy.gateway-amount"),
-                        context.text("discrepancy.provider-amount"),
+                        context.text("discrepancy.other-amount"),
                         text.get("column.day"),
                         context.text("common.status")))
                 .whenEmpty("common.no-open-discrepancies", "discrepancy.no-reconciled-record-differs")
+                .keeping("show", isAll ? "all" : "")
                 .filter(context.text("common.account"), "source", call)
                 .filter(context.text("common.order"), "order", call)
                 .filter(text.get("filter.from"), "from", call)
@@ -116,7 +120,8 @@ public final class DiscrepancyPages {
                         "/discrepancies.csv?" + call.queryString(FILTERS).replaceFirst("^&", ""))
                 .link(
                         isAll ? context.text("common.open-only") : context.text("common.all"),
-                        isAll ? "/discrepancies" : "/discrepancies?show=all")
+                        "/discrepancies?show=" + (isAll ? "open" : "all")
+                                + call.queryString("source", "kind", "order", "from", "through"))
                 .nextPage(
                         found.size() > ROWS
                                 ? call.nextPageUrl(found.get(ROWS - 1).id(), FILTERS)
@@ -153,13 +158,22 @@ public final class DiscrepancyPages {
                 Cell.of(
                         context.shortened(finding.bizId().isEmpty() ? finding.reference() : finding.bizId()),
                         finding.source()),
-                Cell.of(
-                        DiscrepancyKinds.of(context, finding.kind()),
-                        finding.sentence().in(StatementPages.language(context))),
+                Cell.of(DiscrepancyKinds.title(context, finding.kind()), context.text(finding.sentence())),
                 Cell.of(context.money(finding.oursMinor(), finding.currency())),
-                Cell.of(context.money(finding.theirsMinor(), finding.currency())),
+                Cell.of(
+                        context.money(finding.theirsMinor(), finding.currency()),
+                        finding.theirsMinor().isEmpty() ? "" : theirs(context, finding)),
                 Cell.of(finding.day().map(LocalDate::toString).orElse("–"), context.ago(discrepancy.openedAt())),
                 state(context, discrepancy));
+    }
+
+    /** Whose amount the other one is. */
+    private static String theirs(PageContext context, DiscrepancyFinding finding) {
+        boolean isOfShop = Stream.of(DiscrepancyKind.SHOP_DIFFERS, DiscrepancyKind.ORDER_UNPAID)
+                .anyMatch(kind -> kind.code().equals(finding.kind()));
+        boolean isToBook = finding.kind().equals(DiscrepancyKind.CORRECTION_UNDELIVERED.code());
+        return context.text(
+                isOfShop ? "discrepancy.shop-amount" : isToBook ? "common.amount" : "discrepancy.provider-amount");
     }
 
     private static Cell state(PageContext context, DiscrepancyRow discrepancy) {
@@ -192,35 +206,31 @@ public final class DiscrepancyPages {
             }
         }
         List<Row> rows = new ArrayList<>(List.of(
-                Row.field(context.text("discrepancy.reference"), finding.reference(), ""),
+                Row.field(context.text("discrepancy.detail"), context.text(finding.sentence()), ""),
                 Row.field(context.text("common.order"), finding.bizId(), ""),
                 Row.field(
                         context.text("discrepancy.gateway-amount"),
                         context.money(finding.oursMinor(), finding.currency()),
                         ""),
-                Row.field(
-                        context.text(
-                                finding.kind().equals(DiscrepancyKind.SHOP_DIFFERS.code())
-                                        ? "discrepancy.shop-amount"
-                                        : "discrepancy.provider-amount"),
-                        context.money(finding.theirsMinor(), finding.currency()),
-                        ""),
-                Row.field(
-                        context.text("discrepancy.detail"),
-                        finding.sentence().in(StatementPages.language(context)),
-                        ""),
+                Row.field(theirs(context, finding), context.money(finding.theirsMinor(), finding.currency()), ""),
                 new Row("", "", Cell.of(context.text("common.status")), state(context, discrepancy)),
                 Row.field(context.text("common.note"), context.text(discrepancy.note()), ""),
-                Row.field(context.text("discrepancy.resolution"), context.text(discrepancy.resolution()), "")));
+                Row.field(
+                        context.text("discrepancy.resolution"),
+                        context.text(discrepancy.resolution()),
+                        discrepancy.isAccepted() ? discrepancy.resolvedBy() : "")));
+        rows.removeIf(row -> row.cells().getLast().text().equals("–"));
         Optional<DoubtSection> doubt = responseForms
                 .report(discrepancy)
                 .map(report -> new DoubtSection(context, discrepancy, report, responseForms.sample(call, report)));
         doubt.ifPresent(section -> rows.addAll(section.rows()));
         Listing list = new Listing(
                         context,
-                        context.text("discrepancy.discrepancy-named", discrepancy.id()),
-                        DiscrepancyKinds.named(context, finding.kind()) + " · " + finding.source(),
+                        DiscrepancyKinds.title(context, finding.kind()),
+                        context.text("discrepancy.discrepancy-named", discrepancy.id()) + " · " + finding.source(),
                         rows)
+                .detail(context.text("discrepancy.code"), finding.kind())
+                .detail(context.text("discrepancy.reference"), finding.reference())
                 .columns("common.field", "common.value")
                 .parent(context.text("common.discrepancies"), "/discrepancies");
         if (!finding.bizId().isEmpty()) {
@@ -233,7 +243,9 @@ public final class DiscrepancyPages {
                 .ifPresent(saga -> addSaga(context, list, discrepancy, saga));
         list.link(context.text("alerts.runbook"), "/alerts/runbooks/discrepancies/" + LocalUrls.encode(finding.kind()));
         doubt.filter(_ -> context.may("operate")).ifPresent(section -> section.addAnswers(list));
-        Listing shown = context.may("reconcile") ? withForms(context, list, discrepancy) : list;
+        Listing shown = context.may("reconcile")
+                ? withForms(context, list, discrepancy, doubt.map(DoubtSection::report))
+                : list;
         return views.table(call, shown);
     }
 
@@ -251,47 +263,76 @@ public final class DiscrepancyPages {
         }
     }
 
-    private static Listing withForms(PageContext context, Listing list, DiscrepancyRow discrepancy) {
+    private Listing withForms(
+            PageContext context, Listing list, DiscrepancyRow discrepancy, Optional<FormReport> doubt) {
+        String path = "/discrepancies/" + discrepancy.id();
+        DiscrepancyFinding finding = discrepancy.finding();
+        Field reason = Field.text(context.text("common.reason"), "reason");
         if (discrepancy.status() == DiscrepancyStatus.RESOLVED) {
-            return list.form(
-                    context.text("discrepancy.reopen-label"),
-                    "/discrepancies/" + discrepancy.id() + "/reopen",
-                    context.text("discrepancy.reopen"),
-                    version(discrepancy),
-                    Field.text(context.text("common.reason"), "reason"));
+            return offerReopening(context, list, discrepancy);
         }
+
         Messages text = context.messages("books");
-        switch (discrepancy.finding().delivery()) {
-            case UNAVAILABLE -> {}
-            case APPROVED -> list.note(text.get("deliver.approved"), "wait");
-            case AVAILABLE ->
-                list.form(
-                        text.get("deliver.title"),
-                        "/discrepancies/" + discrepancy.id() + "/deliver",
-                        text.get("deliver.button"),
-                        version(discrepancy),
-                        Field.text(text.get("deliver.reason"), "reason"));
+        if (finding.delivery() == DiscrepancyFinding.Delivery.APPROVED) {
+            return list.note(text.get("deliver.approved"), "wait");
         }
-        if (LedgerFindings.isOfUnknownType(discrepancy.finding())) {
+        if (finding.delivery() == DiscrepancyFinding.Delivery.AVAILABLE) {
+            list.choice(
+                    context.text("answer.deliver"),
+                    context.text(
+                            finding.kind().equals(DiscrepancyKind.REFUND_WITHOUT_PAYMENT.code())
+                                    ? "answer.deliver-refund.means"
+                                    : "answer.deliver.means"),
+                    path + "/deliver",
+                    version(discrepancy),
+                    reason);
+        }
+        if (LedgerFindings.isOfUnknownType(finding)) {
             list.form(
                     context.text("discrepancy.harmless-label"),
-                    "/discrepancies/" + discrepancy.id() + "/resolve",
+                    path + "/resolve",
                     context.text("discrepancy.harmless"),
                     version(discrepancy),
                     Field.preset("", "reason", DiscrepancyMove.Resolve.HARMLESS));
         }
-        return list.form(
+        // A doubted response has answers of its own, and is closed by hand only once it is known to be a failure.
+        if (doubt.filter(report -> report.form().verdict() != Verdict.FAILURE).isEmpty()
+                && moves.unfinishedRerun(discrepancy).isEmpty()) {
+            String answer = DiscrepancyKinds.answer(discrepancy);
+            list.choice(
+                    context.text(answer),
+                    context.text(answer + ".means"),
+                    path + "/resolve",
+                    version(discrepancy),
+                    reason);
+        }
+        return discrepancy.owner().equals(context.reader().name())
+                ? list
+                : list.choice(
                         context.text("discrepancy.assign-me"),
-                        "/discrepancies/" + discrepancy.id() + "/take",
-                        context.text("discrepancy.assign-me"),
+                        context.text("discrepancy.assign-me.means"),
+                        path + "/take",
                         version(discrepancy),
-                        Field.optional(context.text("common.note"), "reason"))
-                .form(
-                        context.text("discrepancy.resolve"),
-                        "/discrepancies/" + discrepancy.id() + "/resolve",
-                        context.text("discrepancy.resolve"),
-                        version(discrepancy),
-                        Field.text(context.text("common.resolution-note"), "reason"));
+                        Field.optional(context.text("common.note"), "reason"));
+    }
+
+    /** One that has closed by itself would only close again, and an answer about a hand booking has been carried out. */
+    private Listing offerReopening(PageContext context, Listing list, DiscrepancyRow discrepancy) {
+        boolean isOfMissingMoney = AdjustmentPlanner.acceptance(discrepancy).isPresent();
+        if (!discrepancy.isAccepted()) {
+            return list;
+        }
+        if (discrepancy.finding().kind().equals(LedgerFindings.BOOKED_BY_HAND)
+                || (isOfMissingMoney && moves.isInLedger(discrepancy))) {
+            return list.note(context.text("answer.take-back-on-order"), "");
+        }
+        String answer = isOfMissingMoney ? "answer.shop-lacks-it" : "answer.reopen";
+        return list.choice(
+                context.text(answer),
+                context.text(answer + ".means"),
+                "/discrepancies/" + discrepancy.id() + "/reopen",
+                version(discrepancy),
+                Field.text(context.text("common.reason"), "reason"));
     }
 
     private static Field version(DiscrepancyRow discrepancy) {

@@ -51,7 +51,16 @@ public final class LoginPages {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.open("GET", "/login", "", call -> login(call, 200, "")),
+                AdminRoute.open(
+                        "GET",
+                        "/login",
+                        "",
+                        call -> login(
+                                call,
+                                200,
+                                call.query("unsent")
+                                        .map(_ -> views.context(call).text("login.form-unsent"))
+                                        .orElse(""))),
                 AdminRoute.open("POST", "/login", "", this::signIn),
                 AdminRoute.post("/logout", Permission.READ, this::signOut),
                 AdminRoute.get("/password", Permission.READ, call -> password(call, 200, "")),
@@ -112,6 +121,13 @@ public final class LoginPages {
 
     private AdminResponse changePassword(AdminRequest call) {
         Caller.SessionUser person = currentUser(call);
+        Optional<String> refusal = lockout(call)
+                .or(() -> call.form("again")
+                        .filter(again -> !again.equals(call.form("fresh").orElse("")))
+                        .map(_ -> views.context(call).text("login.passwords-differ")));
+        if (refusal.isPresent()) {
+            return password(call, 422, refusal.get());
+        }
         Optional<String> fault = signIn.changePassword(
                 person.user(),
                 person.session(),
@@ -143,8 +159,21 @@ public final class LoginPages {
         return signIn.confirm(
                         person.user(), person.session(), call.form("password").orElse(""))
                 .map(cookie -> AdminResponse.seeOther(returnPath(call), List.of(Cookies.set(call.request(), cookie))))
-                .orElseGet(() ->
-                        confirm(call, 401, returnPath(call), views.context(call).text("login.wrong-password")));
+                .orElseGet(() -> confirm(
+                        call,
+                        401,
+                        returnPath(call),
+                        lockout(call).orElse(views.context(call).text("login.wrong-password"))));
+    }
+
+    /** Says so if the user's password is not checked at present. */
+    private Optional<String> lockout(AdminRequest call) {
+        PageContext context = views.context(call);
+        return currentUser(call)
+                .user()
+                .lockedUntil()
+                .filter(context.now()::isBefore)
+                .map(until -> context.text("login.too-many-wrong-passwords", context.ago(until)));
     }
 
     private AdminResponse savedForm(AdminRequest call) {

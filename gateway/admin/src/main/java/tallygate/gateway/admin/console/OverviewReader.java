@@ -1,12 +1,9 @@
 package tallygate.gateway.admin.console;
 
-import io.micrometer.core.instrument.Counter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import tallygate.gateway.admin.api.AlertsApi;
 import tallygate.gateway.admin.api.IncidentsApi;
@@ -16,6 +13,7 @@ import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.alert.RecentDeliveries;
 import tallygate.gateway.identity.TokenStore;
 import tallygate.gateway.ingest.EndpointService;
+import tallygate.gateway.mysql.ingest.RejectedPayments;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.publicurl.UrlStatus;
 import tallygate.gateway.runtime.RuntimeContext;
@@ -26,16 +24,12 @@ import tallygate.gateway.task.admin.TaskCounts;
 public final class OverviewReader {
     static final Duration REFRESH = Duration.ofSeconds(5);
 
-    /** How long rejections need attention after the latest one was first shown. */
-    private static final Duration REJECTIONS_SHOWN = Duration.ofHours(1);
-
-    private record Rejections(long total, Instant shownAt) {}
-
     private record Reading(OverviewView view, Instant at) {}
 
     private final AdminStore store;
     private final OperationsStore operations;
     private final TokenStore tokens;
+    private final RejectedPayments rejected;
     private final RuntimeContext runtime;
     private final EndpointService endpoints;
     private final RouteStatusReader routeStatus;
@@ -44,12 +38,12 @@ public final class OverviewReader {
     private final Supplier<RecentDeliveries> recentDeliveries;
     private final Supplier<List<UrlStatus>> publicUrls;
     private volatile Optional<Reading> last = Optional.empty();
-    private volatile Rejections rejected = new Rejections(0, Instant.EPOCH);
 
     public OverviewReader(
             AdminStore store,
             OperationsStore operations,
             TokenStore tokens,
+            RejectedPayments rejected,
             RuntimeContext runtime,
             EndpointService endpoints,
             RouteStatusReader routeStatus,
@@ -61,6 +55,7 @@ public final class OverviewReader {
         this.store = store;
         this.operations = operations;
         this.tokens = tokens;
+        this.rejected = rejected;
         this.runtime = runtime;
         this.endpoints = endpoints;
         this.routeStatus = routeStatus;
@@ -76,7 +71,7 @@ public final class OverviewReader {
                 operations.waiting(),
                 endpoints.endpoints(),
                 routeStatus.all(counts),
-                rejections(),
+                rejected.missing(),
                 alerts.list(),
                 incidents.active(),
                 recentDeliveries.get(),
@@ -93,32 +88,5 @@ public final class OverviewReader {
                 .filter(recent -> recent.waiting().equals(context.waiting()))
                 .orElseGet(this::read);
         return new Attention(context, view).items().size();
-    }
-
-    /**
-     * Rejections on this node by reason, without the providers' deliberate self-tests and the endpoints that work
-     * again.
-     */
-    private Map<String, Long> rejections() {
-        Map<String, Long> byReason = new TreeMap<>();
-        long total = 0;
-
-        for (Counter counter :
-                runtime.meters().find("tallygate.verify.failures").counters()) {
-            String reason = String.valueOf(counter.getId().getTag("reason"));
-            if (counter.count() == 0 || reason.equals("probe")) {
-                continue;
-            }
-            total += (long) counter.count();
-            if (!endpoints.hasRecovered(String.valueOf(counter.getId().getTag("endpoint")))) {
-                byReason.merge(reason, (long) counter.count(), Long::sum);
-            }
-        }
-        Instant now = runtime.clock().instant();
-        // A wrong clock causes rejections, and its repair may set it back.
-        if (total != rejected.total() || now.isBefore(rejected.shownAt())) {
-            rejected = new Rejections(total, now);
-        }
-        return now.isBefore(rejected.shownAt().plus(REJECTIONS_SHOWN)) ? byReason : Map.of();
     }
 }

@@ -14,6 +14,7 @@ import tallygate.gateway.admin.api.PaymentListApi;
 import tallygate.gateway.admin.api.ReceivedRange;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.console.view.PaymentWording;
+import tallygate.gateway.admin.console.view.SagaWording;
 import tallygate.gateway.admin.console.view.TaskList;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
@@ -26,6 +27,7 @@ import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentList;
 import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.store.OrderSagaState;
 
 /** The console's main list, which is also the target of its search. */
@@ -98,6 +100,12 @@ public final class PaymentListPages {
             if (!text.isEmpty() && found.lines().isEmpty() && namesATask.test(text)) {
                 return AdminResponse.seeOther("/tasks?q=" + LocalUrls.encode(text));
             }
+            if (found.lines().isEmpty() && text.matches("#[^#@]+")) {
+                return AdminResponse.seeOther("/payments?q=" + LocalUrls.encode(text.substring(1)));
+            }
+            if (found.lines().isEmpty() && text.matches("sg[0-9a-f]{32}")) {
+                return AdminResponse.seeOther(SagaWording.address(new SagaId(text)));
+            }
         }
         var filters = new TaskList.Filters(given)
                 .with("q", SearchLinks.hide(call, text))
@@ -119,6 +127,8 @@ public final class PaymentListPages {
                         !given.isEmpty(),
                         "undone",
                         undone,
+                        "reports",
+                        orders.openDiscrepancies(found),
                         "askable",
                         queries.accountsToOffer(text)));
     }

@@ -3,6 +3,8 @@ package tallygate.gateway.admin.console;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import tallygate.gateway.admin.api.AdjustmentsApi;
 import tallygate.gateway.admin.api.LedgerApi;
 import tallygate.gateway.admin.api.LedgerQuery;
@@ -14,9 +16,11 @@ import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.admin.web.Notice;
-import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.ledger.Entry;
+import tallygate.gateway.ledger.Money;
 import tallygate.gateway.payment.Correction;
+import tallygate.gateway.payment.query.LedgerRow;
 
 /** The ledger in the console: totals, entries, the export and an operator's corrections. */
 public final class PaymentPages {
@@ -44,6 +48,8 @@ public final class PaymentPages {
                 AdminRoute.post("/tasks/{id}/assign-order", Permission.OPERATE, this::assign)
                         .requiringConfirmation(),
                 AdminRoute.post("/tasks/{id}/void", Permission.OPERATE, this::voidEvent)
+                        .requiringConfirmation(),
+                AdminRoute.post("/tasks/{id}/undo-void", Permission.OPERATE, this::undoVoid)
                         .requiringConfirmation());
     }
 
@@ -77,24 +83,36 @@ public final class PaymentPages {
     /** Asks for the password first, so that the operator confirms the entries themselves and not a saved form. */
     private AdminResponse review(AdminRequest call) {
         Correction correction = AdjustmentsApi.correction(call);
-        Optional<String> order = switch (correction) {
-            case Correction.Assign(String assigned) -> Optional.of(assigned);
-            case Correction.VoidMovement _ -> Optional.empty();
-            case Correction.UndoVoid _ ->
-                throw ProblemException.badRequest("action", "ledger.invalid-choice", "void, assign-order");
-        };
+        Optional<String> order =
+                correction instanceof Correction.Assign(String assigned) ? Optional.of(assigned) : Optional.empty();
+        Correction.Preview preview = adjustments.preview(call, correction);
+        Set<String> moved = preview.standing().stream().map(Entry::paymentId).collect(Collectors.toSet());
+        List<Money> onTarget = order.map(adjustments::entriesOf).orElse(List.of()).stream()
+                .filter(entry -> !moved.contains(entry.paymentId()))
+                .map(LedgerRow::amount)
+                .toList();
+        boolean isPaid = onTarget.stream().mapToLong(Money::minor).sum() > 0;
         return views.page(
                 call,
                 "correction",
                 Map.of(
                         "task",
                         call.path("id"),
+                        "action",
+                        call.query("action").orElseThrow(),
                         "order",
                         order,
+                        "paid",
+                        isPaid ? Money.sums(onTarget) : "",
                         "preview",
-                        adjustments.preview(call, correction),
+                        preview,
                         "needsApproval",
                         needsApproval));
+    }
+
+    private AdminResponse undoVoid(AdminRequest call) {
+        long approval = adjustments.requestUndo(call, call.requiredField("reason"));
+        return corrected(call, approval, "/tasks/" + call.id("id") + "/order?corrected=true");
     }
 
     private AdminResponse assign(AdminRequest call) {

@@ -28,6 +28,7 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.ingest.ReverificationResult;
 import tallygate.gateway.ingest.keys.KeyService;
 import tallygate.gateway.json.PlainJson;
+import tallygate.gateway.mysql.ingest.RejectedPayments;
 import tallygate.gateway.task.intake.RejectedRequest;
 
 /** Lists, diagnoses and re-verifies rejected webhooks. */
@@ -40,8 +41,10 @@ public final class RejectedPages {
 
     private final Views views;
     private final KeyService keys;
+    private final RejectedPayments payments;
 
-    public RejectedPages(Views views, KeyService keys) {
+    public RejectedPages(Views views, KeyService keys, RejectedPayments payments) {
+        this.payments = payments;
         this.views = views;
         this.keys = keys;
     }
@@ -49,7 +52,9 @@ public final class RejectedPages {
     public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.get("/rejected", Permission.READ, this::list),
+                AdminRoute.get("/rejected/payments", Permission.READ, this::missingPayments),
                 AdminRoute.get("/rejected/{id}", Permission.READ, this::show),
+                AdminRoute.post("/rejected/{id}/dismiss", Permission.OPERATE, this::dismiss),
                 AdminRoute.post("/rejected/{id}/verify", Permission.OPERATE, this::verify),
                 AdminRoute.post("/rejected/verify", Permission.OPERATE, this::verifyAll));
     }
@@ -74,7 +79,56 @@ public final class RejectedPages {
         if (!notKept.isEmpty()) {
             list.note(context.text("rejected.not-kept", notKept), "warn");
         }
-        return views.table(call, context.may("operate") ? withForm(context, list) : list);
+        list.link(context.text("rejected.missing"), "/rejected/payments");
+        return views.table(
+                call,
+                withForm(
+                        context,
+                        list,
+                        found.stream()
+                                .filter(one -> !one.result().startsWith("genuine"))
+                                .map(one -> one.rejection().endpoint())));
+    }
+
+    private AdminResponse missingPayments(AdminRequest call) {
+        PageContext context = views.context(call);
+        List<RejectedPayments.Missing> missing = payments.missing();
+        List<Row> rows = missing.stream()
+                .map(one -> new Row(
+                        Long.toString(one.request()),
+                        "/rejected/" + one.request(),
+                        Cell.of(
+                                one.order().isEmpty() ? context.text("payments.no-order") : one.order(),
+                                one.endpoint()),
+                        Cell.of(context.money(one.deltaMinor(), one.currency())),
+                        Cell.of(context.time(one.firstAt()))))
+                .toList();
+        Listing list = new Listing(
+                        context, context.text("rejected.missing"), context.text("rejected.missing-lead"), rows)
+                .columns("common.order", "common.amount", "common.received")
+                .whenEmpty("rejected.none-missing", "rejected.none-missing-text")
+                .parent(context.text("common.rejected"), "/rejected");
+        withForm(context, list, missing.stream().map(RejectedPayments.Missing::endpoint));
+        if (!missing.isEmpty() && context.may("operate")) {
+            offerDismissal(context, list, missing.getFirst().request(), true);
+        }
+        return views.table(call, list);
+    }
+
+    private static void offerDismissal(PageContext context, Listing list, long request, boolean andOlder) {
+        list.choice(
+                context.text(andOlder ? "rejected.dismiss-all" : "rejected.dismiss"),
+                context.text("rejected.dismiss-means"),
+                "/rejected/" + request + "/dismiss",
+                Listing.Field.preset("", "all", Boolean.toString(andOlder)),
+                Listing.Field.text(context.text("common.reason"), "reason"));
+    }
+
+    private AdminResponse dismiss(AdminRequest call) {
+        boolean isDone = payments.dismiss(
+                call.id("id"), call.form("all").equals(Optional.of("true")), call.actor(), call.formReason());
+        return (isDone ? Notice.done("rejected.dismissed") : Notice.notDone("rejected.not-listed"))
+                .showOn(call, "/rejected/payments");
     }
 
     /** For example "30 (shop), 2 (store)". Empty if these endpoints have kept every rejection. */
@@ -98,9 +152,13 @@ public final class RejectedPages {
                 .toList();
     }
 
-    private Listing withForm(PageContext context, Listing list) {
-        List<Listing.Choice> endpoints = choices("");
-        return endpoints.isEmpty()
+    /** Offers to re-verify the endpoints of the requests that are shown. */
+    private Listing withForm(PageContext context, Listing list, Stream<String> shown) {
+        List<Listing.Choice> endpoints = shown.distinct()
+                .filter(keys.endpoints()::contains)
+                .map(name -> new Listing.Choice(name, name))
+                .toList();
+        return endpoints.isEmpty() || !context.may("operate")
                 ? list
                 : list.form(
                         context.text("rejected.re-verify-endpoint-last", VERIFIED_MAX),
@@ -118,8 +176,8 @@ public final class RejectedPages {
                         request.rejection().endpoint()),
                 Cell.withIcon(
                         "failed",
-                        request.rejection().reason().code(),
-                        context.label("rejection", request.rejection().reason().code())),
+                        context.label("rejection", request.rejection().reason().code()),
+                        request.rejection().reason().code()),
                 Cell.of(
                         request.rejection().request().remoteAddress(),
                         context.number(request.rejection().request().body().length) + " B"),
@@ -175,6 +233,9 @@ public final class RejectedPages {
                     context.text("rejected.re-verify-time-received"),
                     "/rejected/" + request.id() + "/verify",
                     context.text("rejected.re-verify"));
+            if (payments.missing().stream().anyMatch(missing -> missing.request() == request.id())) {
+                offerDismissal(context, list, request.id(), false);
+            }
         }
         return views.table(call, list);
     }
@@ -220,7 +281,9 @@ public final class RejectedPages {
         List<Row> rows = new ArrayList<>();
         rows.add(Row.field(
                 now,
-                context.text("rejected.still-rejected", verdict.path("reason").asText()),
+                context.text(
+                        "rejected.still-rejected",
+                        context.label("rejection", verdict.path("reason").asText())),
                 ""));
         for (JsonNode finding : verdict.path("findings")) {
             rows.add(Row.field(

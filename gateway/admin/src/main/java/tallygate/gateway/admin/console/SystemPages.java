@@ -5,10 +5,12 @@ import io.micrometer.core.instrument.Timer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tallygate.callback.Sentence;
 import tallygate.gateway.admin.console.view.ConfigSummary;
 import tallygate.gateway.admin.console.view.Listing;
 import tallygate.gateway.admin.console.view.Listing.Cell;
@@ -22,6 +24,7 @@ import tallygate.gateway.audit.AuditChainStore;
 import tallygate.gateway.audit.AuditRow;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.node.NodeStore;
+import tallygate.gateway.operations.AuditedDecision;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.task.TaskId;
 
@@ -140,6 +143,8 @@ public final class SystemPages {
                 ROWS + 1));
         List<Row> rows = new ArrayList<>();
         for (AuditRow row : found.subList(0, Math.min(ROWS, found.size()))) {
+            Optional<AuditedDecision> decision = AuditedDecision.of(row.after());
+            Sentence reason = Sentence.verbatim(row.reason());
             rows.add(new Row(
                     Long.toString(row.id()),
                     row.objectType().equals("task")
@@ -147,12 +152,20 @@ public final class SystemPages {
                             ? "/tasks/" + row.objectId()
                             : "",
                     Cell.of(
-                            context.label("event", row.action()),
+                            context.label("event", AuditedDecision.action(row.action(), decision)),
                             context.label("object", row.objectType()) + " " + context.shortened(row.objectId())),
                     Cell.of(row.actor().name(), row.actor().origin()),
                     Cell.of(context.time(row.at())),
-                    Cell.of(row.after(), row.before()),
-                    Cell.of(row.reason()),
+                    decision.map(one -> new Cell(
+                                    context.text(one.sentence()),
+                                    one.change(),
+                                    "",
+                                    List.of(),
+                                    "/approvals/" + one.request()))
+                            .orElse(Cell.of(row.after(), row.before())),
+                    Cell.of(context.text(
+                            decision.map(one -> one.reasonOf(row.actor().name(), reason))
+                                    .orElse(reason))),
                     row.isSealed()
                             ? Cell.withIcon("good", context.text("system.chained"))
                             : Cell.withIcon("idle", context.text("system.pending"))));
@@ -167,7 +180,11 @@ public final class SystemPages {
                         "system.chain")
                 .whenEmpty("system.no-matching-entries", "system.remove-filter")
                 .filter(context.text("system.actor"), "actor", call)
-                .filter(context.text("system.action-filter"), "action", call)
+                .filter(
+                        context.text("approval.action"),
+                        "action",
+                        call.query("action").orElse(""),
+                        actions(context))
                 .filter(context.text("system.object-filter"), "object", call)
                 .link(context.text("system.verify-chain"), "/audit/verify")
                 .nextPage(
@@ -175,6 +192,14 @@ public final class SystemPages {
                                 ? call.nextPageUrl(found.get(ROWS - 1).id(), "actor", "action", "object")
                                 : "");
         return views.table(call, list);
+    }
+
+    private static List<Listing.Choice> actions(PageContext context) {
+        return context.messages("console").keys().stream()
+                .filter(key -> key.startsWith("event.") && key.contains("-"))
+                .map(key -> new Listing.Choice(key.substring("event.".length()), context.text(key)))
+                .sorted(Comparator.comparing(Listing.Choice::text))
+                .toList();
     }
 
     /** Reads the whole log, which may be slow. */

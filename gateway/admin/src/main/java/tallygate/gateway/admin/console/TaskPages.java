@@ -33,6 +33,7 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.operations.TimelineEntry;
+import tallygate.gateway.payment.Correction;
 import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.payment.query.LoggedCorrection;
 import tallygate.gateway.privacy.Masking;
@@ -153,12 +154,20 @@ public final class TaskPages {
         return views.page(
                 call,
                 "order",
-                Map.of("view", new OrderView(order, describe(tasks), corrections, isCorrected, askable)));
+                Map.of(
+                        "view",
+                        new OrderView(
+                                order,
+                                describe(call, tasks),
+                                corrections,
+                                orders.rejectedOf(order.id()),
+                                isCorrected,
+                                askable)));
     }
 
     private AdminResponse delivery(AdminRequest call) {
         TaskRow task = find(call);
-        DeliveryView view = describe(List.of(task)).getFirst();
+        DeliveryView view = describe(call, List.of(task)).getFirst();
         List<TimelineEntry> history = timeline.of(List.of(task), task.bizId());
         List<TasksApi.AttemptView> attempts =
                 call.caller().may(Permission.PAYLOAD) ? tasksApi.attempts(task.id(), call.actor()) : List.of();
@@ -169,7 +178,11 @@ public final class TaskPages {
                 Map.of("discrepancies", discrepancies, "view", view, "history", history, "attempts", attempts));
     }
 
-    private List<DeliveryView> describe(List<TaskRow> tasks) {
+    private List<DeliveryView> describe(AdminRequest call, List<TaskRow> tasks) {
+        boolean mayOperate = call.caller().may(Permission.OPERATE);
+        Map<TaskId, Correction.Target> targets = mayOperate
+                ? ledger.correctionTargets(tasks.stream().map(TaskRow::id).toList())
+                : Map.of();
         Map<String, Optional<LaneView>> routes = new HashMap<>();
         List<String> toBrokers = config.get().routes().stream()
                 .filter(route -> route.handler().matches("Amqp|Redis|Kafka"))
@@ -184,7 +197,9 @@ public final class TaskPages {
                                 ? routes.computeIfAbsent(task.route(), routeStatus::find)
                                 : Optional.empty(),
                         tasksApi.requiresApproval(),
-                        toBrokers.contains(task.route())))
+                        toBrokers.contains(task.route()),
+                        mayOperate && tasksApi.canResend(task),
+                        Optional.ofNullable(targets.get(task.id()))))
                 .toList();
     }
 

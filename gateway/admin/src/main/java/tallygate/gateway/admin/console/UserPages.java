@@ -46,8 +46,11 @@ public final class UserPages {
     public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.get("/users", Permission.USERS, call -> views.table(call, users(call, ""))),
-                AdminRoute.post("/users", Permission.USERS, this::addUser).requiringConfirmation(),
+                AdminRoute.post("/users", Permission.USERS, this::addUser)
+                        .shownOnce()
+                        .requiringConfirmation(),
                 AdminRoute.post("/users/{name}/reset", Permission.USERS, this::reset)
+                        .shownOnce()
                         .requiringConfirmation(),
                 AdminRoute.post("/users/{name}/disable", Permission.USERS, call -> disable(call, true))
                         .requiringConfirmation(),
@@ -58,8 +61,11 @@ public final class UserPages {
                         .requiringConfirmation(),
                 AdminRoute.post("/users/{name}/sessions/{key}/end", Permission.USERS, this::endSession),
                 AdminRoute.get("/tokens", Permission.USERS, call -> views.table(call, tokens(call, ""))),
-                AdminRoute.post("/tokens", Permission.USERS, this::addToken).requiringConfirmation(),
-                AdminRoute.post("/tokens/{id}/revoke", Permission.USERS, this::revoke));
+                AdminRoute.post("/tokens", Permission.USERS, this::addToken)
+                        .shownOnce()
+                        .requiringConfirmation(),
+                AdminRoute.post("/tokens/{id}/revoke", Permission.USERS, this::revoke)
+                        .shownOnce());
     }
 
     private Listing users(AdminRequest call, String note) {
@@ -100,13 +106,21 @@ public final class UserPages {
     /** Disabling leads to the user's page, which says what it does. */
     private static Cell actions(PageContext context, User user, List<AccessToken> made) {
         String path = "/users/" + LocalUrls.encode(user.name());
+        if (user.name().equals(context.reader().name())) {
+            return user.isExternal()
+                    ? Cell.of("")
+                    : Cell.link(context.text("login.change-password"), "/password?to=/users");
+        }
         List<Listing.Button> buttons = new ArrayList<>();
         if (user.isDisabled()) {
             buttons.add(new Listing.Button(context.text("user.enable"), path + "/enable"));
         }
         if (!user.isExternal()) {
             buttons.add(new Listing.Button(
-                    context.text("user.one-time-password"), path + "/reset", withTokens(context, made)));
+                    context.text("user.one-time-password"),
+                    path + "/reset",
+                    withTokens(context, made),
+                    context.text("user.reset-effect", user.name())));
         }
         return user.isDisabled()
                 ? new Cell("", "", "", buttons, "")
@@ -185,6 +199,9 @@ public final class UserPages {
                 .whenEmpty("user.no-active-sessions", "user.session-shows-here-until")
                 .parent(context.text("common.users"), "/users");
         TokenOwnership ownership = accounts.ownership();
+        if (user.name().equals(context.reader().name())) {
+            return views.table(call, list.note(context.text("user.own-account"), ""));
+        }
         if (user.isExternal()) {
             list.note(context.text("error.sso-role", user.name()), "");
         } else {
@@ -259,7 +276,10 @@ public final class UserPages {
             rows.add(new Row(
                     Long.toString(token.id()),
                     "",
-                    Cell.of(token.name(), context.text("user.by-named", token.owner())),
+                    Cell.of(
+                            token.name(),
+                            context.text(
+                                    "user.token-made", token.id(), token.owner(), context.time(token.createdAt()))),
                     Cell.of(permissions),
                     status(context, token),
                     Cell.of(token.expiresAt().map(context::time).orElse(context.text("user.no-expiry"))),
@@ -302,12 +322,23 @@ public final class UserPages {
     private static Cell revocation(PageContext context, AccessToken token, List<AccessToken> made) {
         String path = "/tokens/" + token.id() + "/revoke";
         if (token.revokedAt().isEmpty()) {
-            return Cell.withButtons(new Listing.Button(context.text("user.revoke"), path, withTokens(context, made)));
+            return Cell.withButtons(new Listing.Button(
+                    context.text("user.revoke"),
+                    path,
+                    withTokens(context, made),
+                    context.text("user.revoke-effect", token.name())));
         }
         return made.isEmpty()
                 ? Cell.of("")
                 : Cell.withButtons(new Listing.Button(
-                        context.text("user.revoke-its-tokens", made.size()), path + "?" + WITH_TOKENS + "=true"));
+                        context.text("user.revoke-its-tokens", made.size()),
+                        path + "?" + WITH_TOKENS + "=true",
+                        Optional.empty(),
+                        context.text("user.revoke-effect", names(made))));
+    }
+
+    private static String names(List<AccessToken> tokens) {
+        return tokens.stream().map(AccessToken::name).collect(Collectors.joining(", "));
     }
 
     /** The permission's API name and description. */

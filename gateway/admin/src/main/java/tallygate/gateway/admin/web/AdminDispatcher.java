@@ -40,6 +40,7 @@ public final class AdminDispatcher implements WebServer.Handler {
     private final AdminRouter routes;
     private final Authenticator authenticator;
     private final IdempotencyFilter idempotencyFilter;
+    private final RepeatedForms repeatedForms;
     private final ErrorPages errorPages;
     private final CallerRateLimiter rateLimiter;
     private final ShopCallLimiter shopCalls;
@@ -69,6 +70,7 @@ public final class AdminDispatcher implements WebServer.Handler {
         this.routes = routes;
         this.authenticator = authenticator;
         this.idempotencyFilter = new IdempotencyFilter(idempotencyStore);
+        this.repeatedForms = new RepeatedForms(idempotencyStore);
         this.errorPages = errorPages;
         this.rateLimiter = new CallerRateLimiter(nanos);
         this.shopCalls = new ShopCallLimiter(poolSize);
@@ -264,6 +266,9 @@ public final class AdminDispatcher implements WebServer.Handler {
         if (denied.isPresent()) {
             return denied.get();
         }
+        if (RepeatedForms.hasKey(call, route)) {
+            return InputCheck.run(route, call, checked -> repeatedForms.runOnce(checked, route));
+        }
         Optional<String> key = call.header("Idempotency-Key");
         boolean runsOnce = route.isApi() && route.isWrite() && !route.isUpload() && key.isPresent();
         return InputCheck.run(
@@ -346,7 +351,8 @@ public final class AdminDispatcher implements WebServer.Handler {
 
     private AdminResponse unauthenticated(AdminRequest call, AdminRoute route) {
         if (!route.isApi()) {
-            return AdminResponse.seeOther("/login?to=" + LocalUrls.encode(returnPath(call)));
+            return AdminResponse.seeOther("/login?to=" + LocalUrls.encode(returnPath(call))
+                    + (route.isWrite() && call.formPage().isPresent() ? "&unsent=1" : ""));
         }
         var problem = new ProblemException(401, "unknown-caller", Sentence.of("error.unknown-caller"));
         return problem(problem, call.request(), call.caller(), List.of(new Header("WWW-Authenticate", "Bearer")));

@@ -24,10 +24,10 @@ import tallygate.signature.RawRequest;
  */
 record RefusedForm(String method, String path, Map<String, List<String>> fields) {
     /** The CSRF token and the password fields. */
-    private static final Set<String> SECRETS = Set.of("form", "password", "old", "fresh");
+    private static final Set<String> SECRETS = Set.of("form", "password", "old", "fresh", "again");
 
     /** Hidden fields that may differ between two renderings of the same form. */
-    private static final Set<String> CHANGING = Set.of("form", "back", "version");
+    private static final Set<String> CHANGING = Set.of("form", "once", "back", "version");
 
     private static final Pattern FORM = element("form", ".*?</form>");
     private static final Pattern INPUT = element("input", "");

@@ -82,6 +82,21 @@ abstract class ActionHandler<A extends OperatorAction> {
         return "";
     }
 
+    /** False once the request can no longer be carried out, although its fingerprint is the same. */
+    boolean applies(JdbcSession session, Approved request) throws SQLException {
+        return true;
+    }
+
+    /** @param version the task's {@code status.epoch.retries} */
+    static boolean hasVersion(JdbcSession session, TaskId task, String version) throws SQLException {
+        return session.prepare(
+                        "SELECT 1 FROM async_task WHERE id = ? AND CONCAT(status, '.', lease_epoch, '.', retry_count)"
+                                + " = ?",
+                        task,
+                        version)
+                .exists();
+    }
+
     /** Stores what does not fit into the request's row. */
     void requested(JdbcSession session, long approval, A action) throws SQLException {}
 

@@ -57,6 +57,11 @@ final class AdjustHandler extends ActionHandler<Adjust> {
             "SELECT effect_key FROM ledger_entry FORCE INDEX (k_order) WHERE order_id = ? AND account <> ? AND"
                     + " delta_minor > 0";
 
+    private static final String HELD_BY_ORDER = """
+        SELECT SUM(delta_minor) AS net FROM ledger_entry FORCE INDEX (k_order)
+         WHERE order_id = ? AND currency = ? HAVING MAX(delta_minor) > 0
+        """;
+
     /**
      * @param obstacle why the adjustment is refused
      * @param payments those that it names, and those of its order unless it names its payment
@@ -110,6 +115,16 @@ final class AdjustHandler extends ActionHandler<Adjust> {
         if (plan.tasks().getFirst().payment().booking().isRestored()) {
             summary = summary.append(
                     Sentence.of("effect.adjust-restores", plan.booking().effect()));
+        }
+        // A question or a restored void means that the ledger has this refund already.
+        if (action.kind() == EffectKind.REFUNDED
+                && plan.actions().questions().isEmpty()
+                && !plan.tasks().getFirst().payment().booking().isRestored()) {
+            summary = summary.append(session.prepare(HELD_BY_ORDER, IdColumns.column(action.order()), action.currency())
+                    .first(row -> new Money(row.getLong("net"), action.currency()))
+                    .filter(held -> held.minor() < action.amountMinor())
+                    .map(held -> Sentence.of(Adjust.EXCEEDS_PAYMENT, held.text()))
+                    .orElse(Sentence.EMPTY));
         }
         if (plan.isLiveOnTestEndpoint()) {
             summary = summary.append(Sentence.of("effect.adjust-live"));

@@ -114,7 +114,7 @@ final class AnswerDoubtHandler extends ActionHandler<AnswerDoubt> {
         for (FormReport.Affected delivery : report.affected()) {
             var task = new TaskId(delivery.task());
             if (!Corrections.isOutdatedWebhook(session, task)
-                    && OperatorUpdates.resend(session, task, delivery.version())) {
+                    && OperatorUpdates.resend(session, task, delivery.version(), false)) {
                 AuditSql.write(
                         session,
                         approved.by(),

@@ -3,7 +3,10 @@ package tallygate.gateway.mysql.approval;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.mysql.discrepancy.MySqlDiscrepancyStore;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.OperatorAction.DeliverMissing;
@@ -23,6 +26,14 @@ final class DeliverMissingHandler extends ActionHandler<DeliverMissing> {
     public Proposal propose(JdbcSession session, DeliverMissing action) {
         var target = new Approval.Action(NAME, "discrepancy", Long.toString(action.discrepancy()));
         return new Proposal(target, Long.toString(action.amountMinor()), action.summary());
+    }
+
+    @Override
+    boolean applies(JdbcSession session, Approved request) throws SQLException {
+        return MySqlDiscrepancyStore.find(session, request.objectId())
+                .filter(row -> row.status() != DiscrepancyStatus.RESOLVED
+                        && row.finding().delivery() == DiscrepancyFinding.Delivery.AVAILABLE)
+                .isPresent();
     }
 
     @Override

@@ -40,7 +40,7 @@ public final class MySqlApprovalStore implements ApprovalStore {
         """;
     private static final String LOCK = """
         SELECT action, object_type, object_id, detail, requested_by, maker_token, reason,
-               status = {approval.open} AND expires_at > UTC_TIMESTAMP(3) AS is_open, effect, detail_digest, fingerprint
+               status = {approval.open} AND expires_at > UTC_TIMESTAMP(3) AS is_open, status, effect, detail_digest, fingerprint
           FROM approval
          WHERE id = ?
            FOR UPDATE
@@ -67,6 +67,10 @@ public final class MySqlApprovalStore implements ApprovalStore {
          ORDER BY id DESC LIMIT 1
         """;
 
+    private static final String ALL_OPEN =
+            "SELECT id FROM approval WHERE status = {approval.open} AND expires_at > UTC_TIMESTAMP(3) ORDER BY id DESC"
+                    + " LIMIT 200";
+
     private static final String EXPIRED = """
         SELECT a.id FROM approval a
          WHERE a.status = {approval.open} AND a.action = 'ledger-adjust'
@@ -76,6 +80,8 @@ public final class MySqlApprovalStore implements ApprovalStore {
 
     /** The drafts of edits, and the payloads that they have replaced. */
     public static final List<ContentColumn> CONTENT = List.of(EditPayloadHandler.DRAFTS, EditPayloadHandler.HISTORY);
+
+    private static final Actor GATEWAY = new Actor("tallygate", "gateway");
 
     private final Transactor transactor;
     private final PayloadCipher cipher;
@@ -109,6 +115,7 @@ public final class MySqlApprovalStore implements ApprovalStore {
                 new RewrapKeysHandler(cipher),
                 new SettleSagaHandler(),
                 new StartJobHandler(),
+                new TakeBackHandler(),
                 new UndoVoidHandler(),
                 new VoidEventHandler());
     }
@@ -248,8 +255,13 @@ public final class MySqlApprovalStore implements ApprovalStore {
             OptionalLong makerToken,
             String reason,
             boolean isOpen,
+            boolean isOutdated,
             boolean isIntact,
-            Optional<byte[]> fingerprint) {}
+            Optional<byte[]> fingerprint) {
+        ActionHandler.Approved decidedBy(long id, Actor actor) {
+            return new ActionHandler.Approved(id, action, detail, requestedBy, reason, actor);
+        }
+    }
 
     @Override
     public Outcome decide(long id, boolean isApproved, Actor actor, String note) {
@@ -264,7 +276,7 @@ public final class MySqlApprovalStore implements ApprovalStore {
         }
         Locked open = found.get();
         if (!open.isOpen()) {
-            return Outcome.CLOSED;
+            return open.isOutdated() && isApproved ? Outcome.OVERTAKEN : Outcome.CLOSED;
         }
         if (isRequired && isApproved && isRequestedBy(session, open, actor)) {
             return Outcome.SAME_PERSON;
@@ -277,31 +289,72 @@ public final class MySqlApprovalStore implements ApprovalStore {
                 && !RequesterRights.holds(session, id, handler.approvers().getFirst(), isRequired)) {
             return Outcome.REQUESTER_LOST_RIGHT;
         }
-        var request =
-                new ActionHandler.Approved(id, open.action(), open.detail(), open.requestedBy(), open.reason(), actor);
-        Optional<Change> done = Optional.empty();
+        ActionHandler.Approved request = open.decidedBy(id, actor);
         if (!isApproved) {
             handler.declined(session, open.action());
-        } else if (isCurrent(session, handler, open)) {
-            done = handler.execute(session, request);
+            return close(session, handler, open, request, Outcome.REFUSED, Optional.empty(), note);
         }
+        Optional<Change> done =
+                isCurrent(session, handler, open, request) ? handler.execute(session, request) : Optional.empty();
+        return close(session, handler, open, request, done.isPresent() ? Outcome.DONE : Outcome.OVERTAKEN, done, note);
+    }
+
+    /** Only a request that was carried out is audited under its action's name. */
+    private static Outcome close(
+            JdbcSession session,
+            ActionHandler<?> handler,
+            Locked open,
+            ActionHandler.Approved request,
+            Outcome outcome,
+            Optional<Change> done,
+            String note)
+            throws SQLException {
         if (done.isEmpty() && open.isIntact()) {
             handler.notExecuted(session, request);
         }
-        Outcome outcome = isApproved ? (done.isPresent() ? Outcome.DONE : Outcome.OVERTAKEN) : Outcome.REFUSED;
         Approval.State state = switch (outcome) {
             case DONE -> Approval.State.DONE;
             case REFUSED -> Approval.State.REFUSED;
             default -> Approval.State.OVERTAKEN;
         };
-        session.update(DECIDE, state.ordinal(), actor.name(), TextColumns.truncate(note, 1000), id);
-        session.update(DELETE_DRAFTS, id);
+        session.update(DECIDE, state.ordinal(), request.by().name(), TextColumns.truncate(note, 1000), request.id());
+        session.update(DELETE_DRAFTS, request.id());
         Change change = done.orElse(new Change("", ""));
-        String after = "approval " + id + " asked by " + open.requestedBy() + ": " + outcome
+        String after = "approval " + request.id() + " asked by " + open.requestedBy() + ": " + outcome
                 + (change.after().isEmpty() ? "" : "; " + change.after());
-        String auditAction = isApproved ? open.action().name() : "approval-refuse";
-        AuditSql.write(session, actor, entry(auditAction, open.action(), change.before(), after, open.reason()));
+        String auditAction = switch (state) {
+            case DONE -> open.action().name();
+            case REFUSED -> request.by().name().equals(open.requestedBy()) ? "approval-withdraw" : "approval-refuse";
+            default -> "approval-outdated";
+        };
+        String reason = state == Approval.State.DONE ? open.reason() : note;
+        AuditSql.write(session, request.by(), entry(auditAction, open.action(), change.before(), after, reason));
         return outcome;
+    }
+
+    @Override
+    public void closeOutdated() {
+        for (long id : transactor.list("find open requests", row -> row.getLong("id"), ALL_OPEN)) {
+            try {
+                transactor.transaction("close outdated request", session -> closeIfOutdated(session, id));
+            } catch (StoreException e) {
+                // A damaged payment must not keep the other requests open. Its approval says why it is refused.
+                if (e.kind() != StoreException.Kind.REFUSED) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private boolean closeIfOutdated(JdbcSession session, long id) throws SQLException {
+        Locked open = lock(session, id).filter(Locked::isOpen).orElse(null);
+        ActionHandler<?> handler =
+                open == null ? null : handlerOf(open.action()).orElse(null);
+        if (open == null || handler == null || isCurrent(session, handler, open, open.decidedBy(id, GATEWAY))) {
+            return false;
+        }
+        close(session, handler, open, open.decidedBy(id, GATEWAY), Outcome.OVERTAKEN, Optional.empty(), "");
+        return true;
     }
 
     @Override
@@ -310,14 +363,7 @@ public final class MySqlApprovalStore implements ApprovalStore {
             transactor.transaction("report expired request", session -> {
                 Locked expired = lock(session, id).orElse(null);
                 if (expired != null && expired.isIntact()) {
-                    var request = new ActionHandler.Approved(
-                            id,
-                            expired.action(),
-                            expired.detail(),
-                            expired.requestedBy(),
-                            expired.reason(),
-                            new Actor("tallygate", "gateway"));
-                    handlerOf(expired.action()).orElseThrow().notExecuted(session, request);
+                    handlerOf(expired.action()).orElseThrow().notExecuted(session, expired.decidedBy(id, GATEWAY));
                 }
                 return id;
             });
@@ -349,18 +395,36 @@ public final class MySqlApprovalStore implements ApprovalStore {
                     row.optionalLong("maker_token"),
                     row.getString("reason"),
                     row.getBoolean("is_open"),
+                    row.getInt("status") == Approval.State.OVERTAKEN.ordinal(),
                     isIntact,
                     Optional.ofNullable(row.getBytes("fingerprint")));
         });
     }
 
-    private static boolean isCurrent(JdbcSession session, ActionHandler<?> handler, Locked request)
+    private static boolean isCurrent(
+            JdbcSession session, ActionHandler<?> handler, Locked stored, ActionHandler.Approved request)
             throws SQLException {
-        return request.isIntact()
-                && (request.fingerprint().isEmpty()
+        return stored.isIntact()
+                && (stored.fingerprint().isEmpty()
                         || Arrays.equals(
-                                request.fingerprint().get(),
-                                fingerprint(session, handler, request.action(), request.detail())));
+                                stored.fingerprint().get(),
+                                fingerprint(session, handler, stored.action(), stored.detail())))
+                && handler.applies(session, request);
+    }
+
+    @Override
+    public boolean isRequestedBy(long id, Actor user) {
+        return transactor.transaction("check requester", session -> {
+            Optional<Locked> request = lock(session, id);
+            return request.isPresent() && isRequestedBy(session, request.get(), user);
+        });
+    }
+
+    @Override
+    public Sentence preview(OperatorAction action) {
+        return transactor.read(
+                "preview action",
+                session -> propose(session, handlerOf(action), action).summary());
     }
 
     @Override

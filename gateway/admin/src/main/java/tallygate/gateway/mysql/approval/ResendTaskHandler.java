@@ -14,12 +14,17 @@ import tallygate.gateway.operations.OperatorAction.ResendTask;
 final class ResendTaskHandler extends ActionHandler<ResendTask> {
     private static final String NAME = "task-force";
 
+    private static final String HAS_PAYLOAD = "SELECT 1 FROM async_task WHERE id = ? AND payload IS NOT NULL";
+
     ResendTaskHandler() {
         super(ResendTask.class, List.of(NAME), Permission.OPERATE);
     }
 
     @Override
     public Proposal propose(JdbcSession session, ResendTask action) throws SQLException {
+        if (!session.prepare(HAS_PAYLOAD, action.task()).exists()) {
+            throw refused(action.task(), "has no payload any more; book it in the shop by hand if that lacks it");
+        }
         if (Corrections.isOutdatedWebhook(session, action.task())) {
             throw refused(
                     action.task(),
@@ -32,11 +37,15 @@ final class ResendTaskHandler extends ActionHandler<ResendTask> {
     }
 
     @Override
+    boolean applies(JdbcSession session, Approved request) throws SQLException {
+        return hasVersion(session, request.task(), request.detail())
+                && !Corrections.isOutdatedWebhook(session, request.task());
+    }
+
+    @Override
     public Optional<Change> execute(JdbcSession session, Approved approved) throws SQLException {
-        if (Corrections.isOutdatedWebhook(session, approved.task())) {
-            return Optional.empty();
-        }
-        return OperatorUpdates.resend(session, approved.task(), approved.detail())
+
+        return OperatorUpdates.resend(session, approved.task(), approved.detail(), true)
                 ? Optional.of(new Change("version=" + approved.detail(), "status=pending"))
                 : Optional.empty();
     }

@@ -156,9 +156,10 @@ public final class MySqlOperationsStore implements OperationsStore {
             values.add(action);
         });
         query.object().ifPresent(object -> {
+            // Without a type, it is a delivery's id or a user's name.
             int colon = object.indexOf(':');
             conditions.add(" AND object_type = ? AND object_id = ?");
-            values.add(colon < 0 ? "task" : object.substring(0, colon));
+            values.add(colon >= 0 ? object.substring(0, colon) : object.matches("\\d+") ? "task" : "user");
             values.add(object.substring(colon + 1));
         });
         values.add(query.limit());

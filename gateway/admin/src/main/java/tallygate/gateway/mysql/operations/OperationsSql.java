@@ -89,7 +89,7 @@ public final class OperationsSql {
         """;
 
     static final String AUDIT_OF = """
-        SELECT at, action, actor, reason, reason_sentence
+        SELECT at, action, actor, reason, reason_sentence, after_state
           FROM audit_log
          WHERE object_type = 'task' AND object_id = ?
          ORDER BY id DESC
@@ -154,6 +154,10 @@ public final class OperationsSql {
                   FROM async_task ORDER BY id DESC LIMIT ?) newest
          GROUP BY 1, 2
         """.formatted(LaneIds.BOOKING);
+
+    static final String FIRST_REJECTED =
+            "SELECT MIN(arrived_at) AS arrived_at FROM rejected_callback WHERE source = ? AND event_id = ? AND result"
+                    + " LIKE 'genuine%'";
 
     static final String WAIT_FAILED = cappedCount("async_task WHERE status = {task.failed}");
     static final String WAIT_CONFLICTS = cappedCount("callback_conflict WHERE resolved_at IS NULL");

@@ -17,6 +17,7 @@ import tallygate.gateway.mysql.jdbc.NoteColumns;
 import tallygate.gateway.mysql.reconcile.ReconcileCodes;
 import tallygate.gateway.mysql.taskadmin.MySqlAdminStore;
 import tallygate.gateway.operations.AdjustmentTasks;
+import tallygate.gateway.operations.AuditedDecision;
 import tallygate.gateway.operations.TimelineEntry;
 import tallygate.gateway.operations.TimelineEntry.Actor;
 import tallygate.gateway.payment.FollowUp;
@@ -89,7 +90,13 @@ final class Timeline {
         } else if (session.prepare(OperationsSql.IS_RECOVERED, task.id()).exists()) {
             add(task.createdAt(), Actor.GATE, "recovered", task, task.eventType());
         } else {
-            add(task.createdAt(), Actor.PROVIDER, "received", task, task.eventType());
+            Optional<Instant> rejected = session.prepare(
+                            OperationsSql.FIRST_REJECTED,
+                            IdColumns.column(task.source()),
+                            IdColumns.column(task.eventId()))
+                    .one(row -> row.optionalInstant("arrived_at"));
+            add(rejected.orElse(task.createdAt()), Actor.PROVIDER, "received", task, task.eventType());
+            rejected.ifPresent(at -> add(at, Actor.GATE, "was-rejected", task, task.endpoint()));
             add(task.createdAt(), Actor.GATE, "verified", task, task.endpoint());
         }
         task.effectOf()
@@ -146,7 +153,14 @@ final class Timeline {
             Actor actor = AUTOMATIC_ACTORS.contains(name) ? Actor.GATE : Actor.PERSON;
             Sentence reason = NoteColumns.read(row, "reason");
             Sentence shown = reason.text().equals(TimelineEntry.NO_REASON) ? Sentence.of("outcome.no-reason") : reason;
-            add(row.instant("at"), actor, row.getString("action"), task, name, shown);
+            var decision = AuditedDecision.of(row.text("after_state"));
+            add(
+                    row.instant("at"),
+                    actor,
+                    AuditedDecision.action(row.getString("action"), decision),
+                    task,
+                    name,
+                    decision.map(one -> one.reasonOf(name, shown)).orElse(shown));
         });
     }
 

@@ -55,8 +55,7 @@ public final class EndpointMeters {
     private final Counter newCallbacks;
     private final Counter duplicateCallbacks;
     private final Map<String, KeyMeter> byKey;
-    private volatile long signedAtLastRejection;
-    private final AtomicLong acceptedAgain = new AtomicLong();
+
     private final EnumCounters<ResponseKind> responses;
     private final EnumCounters<Reason> rejections;
 
@@ -186,31 +185,11 @@ public final class EndpointMeters {
 
     public void refused(Reason reason) {
         rejections.increment(reason);
-        signedAtLastRejection = signed();
-        // Requests that another node or an earlier process had rejected must not offset this one.
-        acceptedAgain.accumulateAndGet(refused() - 1, Math::min);
-    }
-
-    /** A rejected request has been verified again and accepted. */
-    public void acceptedAgain() {
-        acceptedAgain.incrementAndGet();
-    }
-
-    /** Whether at least as many callbacks were accepted again, or since the last rejection, as were ever rejected. */
-    public boolean hasRecovered() {
-        return signed() - signedAtLastRejection + acceptedAgain.get() >= Math.max(1, refused());
-    }
-
-    private long signed() {
-        return byKey.values().stream()
-                .mapToLong(key -> (long) key.callbacks().count())
-                .sum();
     }
 
     /** Keeps each key's last use across a reload; the counters live in the registry already. */
     public void continueFrom(EndpointMeters previous) {
-        signedAtLastRejection = signed() - (previous.signed() - previous.signedAtLastRejection);
-        acceptedAgain.set(previous.acceptedAgain.get());
+
         previous.byKey.forEach((id, before) -> {
             KeyMeter meter = byKey.get(id);
             if (meter != null) {

@@ -29,6 +29,7 @@ import tallygate.gateway.mysql.ingest.MySqlMissedWebhookStore;
 import tallygate.gateway.mysql.ingest.MySqlPublicUrlStore;
 import tallygate.gateway.mysql.ingest.MySqlRejectedStore;
 import tallygate.gateway.mysql.ingest.MySqlWebhookHistory;
+import tallygate.gateway.mysql.ingest.RejectedPayments;
 import tallygate.gateway.mysql.jdbc.ConnectionFactory;
 import tallygate.gateway.mysql.jdbc.ConnectionPool;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
@@ -202,6 +203,10 @@ public class CoreStores implements AutoCloseable {
                 new LateResultLease(pool, cipher, this::reportLateResult),
                 refusals,
                 reasons());
+    }
+
+    public RejectedPayments rejectedPayments() {
+        return new RejectedPayments(pool, rejected());
     }
 
     public ShopReasons reasons() {

@@ -52,7 +52,7 @@ public final class BookingUpdates {
     /** The new epoch keeps a late result of an earlier attempt from completing the task. */
     private static final MultiRowSql RESTART = MultiRowSql.fineGrained("""
         UPDATE async_task FORCE INDEX (PRIMARY)
-           SET retry_count = 0, crashes = 0, status_url = NULL, lease_epoch = lease_epoch + 1,
+           SET retry_count = 0, crashes = 0, is_resend = FALSE, status_url = NULL, lease_epoch = lease_epoch + 1,
                payload_key = IF(payload IS NULL, 0, payload_key), payload = COALESCE(payload, '{}')
          WHERE id IN ((…))
         """, "?");

@@ -25,14 +25,35 @@ public final class OperatorUpdates {
                     + " UTC_TIMESTAMP(3), "
                     + CHANGED;
 
+    /** A sibling, or a task that was sent without its amount, may yet become the carrier of an entry. */
+    private static final String MARK_RESEND = """
+        is_resend = IF(status = {task.failed}, is_resend,
+                       ? AND attempts > 0 AND effect_of IS NULL AND (effect_key IS NULL OR amount_minor IS NOT NULL))\
+        """;
+
     private static final String REOPEN = """
-        UPDATE async_task SET %s, %s
+        UPDATE async_task SET %s, %s, %s
          WHERE id = ? AND status = ? AND status IN ({task.success}, {task.failed}) AND payload IS NOT NULL
-        """.formatted(RESTART, WorkSql.RECHECK);
+        """.formatted(MARK_RESEND, RESTART, WorkSql.RECHECK);
 
     private static final String RESEND = """
-        UPDATE async_task SET %s WHERE id = ? AND %s AND status = {task.success} AND payload IS NOT NULL
-        """.formatted(RESTART, HAS_VERSION);
+        UPDATE async_task SET %s, %s WHERE id = ? AND %s AND status = {task.success} AND payload IS NOT NULL
+        """.formatted(MARK_RESEND, RESTART, HAS_VERSION);
+
+    private static final String END_RESEND = """
+        UPDATE async_task
+           SET status = {task.success}, is_resend = FALSE, crashes = 0, wait_reason = {wait.none}, next_retry_time = UTC_TIMESTAMP(3), %s, %s
+         WHERE id = ? AND status = ? AND status IN ({task.pending}, {task.failed}) AND is_resend AND wait_reason <> {wait.held}
+        """.formatted(CHANGED, WorkSql.RECHECK);
+
+    /** An entry needs no payload. The new epoch keeps a late result of an earlier attempt from completing the task. */
+    private static final String TAKE_BACK = """
+        UPDATE async_task
+           SET %s, %s, end_reason = NULL, status_url = NULL, lease_epoch = lease_epoch + 1,
+               payload_key = IF(payload IS NULL, 0, payload_key), payload = COALESCE(payload, '{}')
+         WHERE id = ? AND %s AND status = {task.compensated} AND payment_flags & ({flag.awaits_booking} | {flag.ignored}) = 0
+           AND NOT (end_reason <=> {end.withdrawn} AND end_epoch = lease_epoch)
+        """.formatted(RESTART, WorkSql.RECHECK, HAS_VERSION);
 
     private static final String SKIP_BACKOFF = """
         UPDATE async_task
@@ -88,15 +109,15 @@ public final class OperatorUpdates {
 
     private OperatorUpdates() {}
 
-    /** Retries a failed task, or resends a delivered one. False also if its payload is gone. */
+    /** Retries a failed task, or sends again one that its receiver may have lost. False also if its payload is gone. */
     public static boolean reopen(JdbcSession session, TaskId task, TaskStatus seen) throws SQLException {
-        return session.update(REOPEN, task, seen.code()) == 1;
+        return session.update(REOPEN, false, task, seen.code()) == 1;
     }
 
-    /** The same as one step of a larger action, with an audit entry of its own. */
+    /** Retries or resends as one step of a bulk job, with an audit entry of its own. */
     public static boolean reopen(JdbcSession session, TaskId task, TaskStatus seen, Actor actor, String reason)
             throws SQLException {
-        boolean isReopened = reopen(session, task, seen);
+        boolean isReopened = session.update(REOPEN, true, task, seen.code()) == 1;
         if (isReopened) {
             String action = seen == TaskStatus.SUCCESS ? "task-force" : "task-reopen";
             AuditSql.write(
@@ -107,8 +128,20 @@ public final class OperatorUpdates {
         return isReopened;
     }
 
-    public static boolean resend(JdbcSession session, TaskId task, String version) throws SQLException {
-        return session.update(RESEND, task, version) == 1;
+    /** @param staysDelivered false if the receiver is known not to have applied it */
+    public static boolean resend(JdbcSession session, TaskId task, String version, boolean staysDelivered)
+            throws SQLException {
+        return session.update(RESEND, staysDelivered, task, version) == 1;
+    }
+
+    /** {@link TaskEvent#END_RESEND}. */
+    public static boolean endResend(JdbcSession session, TaskId task, TaskStatus seen) throws SQLException {
+        return session.update(END_RESEND, task, seen.code()) == 1;
+    }
+
+    /** {@link TaskEvent#TAKE_BACK}. */
+    public static boolean takeBack(JdbcSession session, TaskId task, String version) throws SQLException {
+        return session.update(TAKE_BACK, task, version) == 1;
     }
 
     /** Makes a task that waits for its next retry due now. */

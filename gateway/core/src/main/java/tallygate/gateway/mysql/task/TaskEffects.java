@@ -14,7 +14,7 @@ import tallygate.gateway.task.PaymentInfo;
  * the two.
  */
 public final class TaskEffects {
-    public static final String COLUMNS = "effect_key, amount_minor, currency, payment_flags, payment_facts";
+    public static final String COLUMNS = "is_resend, effect_key, amount_minor, currency, payment_flags, payment_facts";
 
     private TaskEffects() {}
 
@@ -22,7 +22,7 @@ public final class TaskEffects {
         return (task.getInt("payment_flags") & PaymentFlag.TEST.when(true)) != 0;
     }
 
-    /** Signed; 0 unless the task carries an entry. A damaged row carries none. */
+    /** Signed; 0 unless the task carries an entry that its receiver has not accepted yet. A damaged row carries none. */
     public static long deltaMinor(Row task) throws SQLException {
         try {
             PaymentInfo info = PaymentColumns.read(task);
@@ -30,7 +30,9 @@ public final class TaskEffects {
             int sign = EffectKeys.kind(task.text("effect_key"))
                     .map(EffectKind::sign)
                     .orElse(0);
-            return info.booking().isBooked(amount) ? sign * info.booking().countedMinor(amount) : 0;
+            return info.booking().isBooked(amount) && !task.getBoolean("is_resend")
+                    ? sign * info.booking().countedMinor(amount)
+                    : 0;
         } catch (IllegalArgumentException _) {
             return 0;
         }

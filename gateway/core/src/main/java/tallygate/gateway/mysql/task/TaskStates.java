@@ -89,7 +89,7 @@ public final class TaskStates {
     private static final String REOPENINGS = """
         SELECT actor = 'ledger' AS is_by_ledger
           FROM audit_log FORCE INDEX (k_object)
-         WHERE object_type = 'task' AND object_id = ? AND action IN ('task-reopen', 'task-force')
+         WHERE object_type = 'task' AND object_id = ? AND action IN ('task-reopen', 'task-force', 'task-take-back')
            AND (actor = 'ledger' OR before_state NOT LIKE '%FAILED%')
         """;
 

@@ -146,6 +146,11 @@ public final class MySqlAdminStore implements AdminStore {
                     OperatorUpdates.release(session, held.id());
                 }
             }
+            if (change.to() == TaskStatus.COMPENSATED
+                    && OperatorUpdates.endResend(session, change.task(), change.from())) {
+                return auditChange(
+                        session, true, change.task(), seen.get(), change.actor(), "task-resend-end", change.reason());
+            }
             boolean changed = change.to() == TaskStatus.PENDING
                     ? OperatorUpdates.reopen(session, change.task(), change.from())
                     : OperatorUpdates.resolve(session, change.task(), change.from());

@@ -185,6 +185,7 @@ class TaskEventTest {
         switch (event) {
             case CLAIM_SUSPECT, RELEASE_SUSPECT, REVOKE_KEY -> set("suspect = 1");
             case RETRY -> set("next_retry_time = '2200-01-01'");
+            case END_RESEND -> set("is_resend = TRUE");
             // An operator rejects an event that is not booked, or else a suspect.
             case RESOLVE, ANSWER_DUPLICATE -> set("payment_flags = payment_flags | IF(status = 0, 2097152, 0)");
             // A sibling is suppressed before its first attempt.
@@ -224,7 +225,9 @@ class TaskEventTest {
                 () -> run(session -> OperatorUpdates.skipBackoff(session, ID)
                         || OperatorUpdates.reopen(session, ID, TaskStatus.FAILED));
             case RESOLVE -> () -> run(session -> OperatorUpdates.resolve(session, ID, task.status()));
-            case RESEND -> () -> run(session -> OperatorUpdates.resend(session, ID, version));
+            case RESEND -> () -> run(session -> OperatorUpdates.resend(session, ID, version, true));
+            case END_RESEND -> () -> run(session -> OperatorUpdates.endResend(session, ID, task.status()));
+            case TAKE_BACK -> () -> run(session -> OperatorUpdates.takeBack(session, ID, version));
             case RELEASE -> () -> run(session -> OperatorUpdates.release(session, ID));
             case RELEASE_SUSPECT ->
                 () -> run(session -> OperatorUpdates.releaseSuspect(session, ID, version, ACTOR, "real"));

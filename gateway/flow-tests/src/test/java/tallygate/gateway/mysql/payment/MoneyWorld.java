@@ -45,6 +45,7 @@ import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
+import tallygate.gateway.discrepancy.DiscrepancyReview;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.ledger.EffectKey;
@@ -71,7 +72,6 @@ import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.payment.query.RebuildPreview;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.selection.PaymentSelection;
-import tallygate.gateway.selection.UnselectedPaymentsJob;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.NewTask;
@@ -392,7 +392,11 @@ final class MoneyWorld {
 
     private void reconsiderSelection() {
         if (routes.select().isOfMain()) {
-            new UnselectedPaymentsJob(selection, rig.stores().discrepancies()).run();
+            new DiscrepancyReview(
+                            rig.stores().discrepancies(),
+                            Map.of(DiscrepancyKind.NOT_SELECTED, selection::review),
+                            () -> 0)
+                    .run();
         }
     }
 

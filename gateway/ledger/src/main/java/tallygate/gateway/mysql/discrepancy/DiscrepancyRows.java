@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,7 +44,8 @@ public final class DiscrepancyRows {
                         row.getString("detail"),
                         row.optionalString("bill_day").map(LocalDate::parse),
                         sentence(row),
-                        DiscrepancyFinding.Delivery.values()[row.getInt("delivery")]),
+                        DiscrepancyFinding.Delivery.values()[row.getInt("delivery")],
+                        Set.of()),
                 DiscrepancyStatus.of(row.getInt("status")),
                 row.getString("owner"),
                 NoteColumns.read(row, "note"),

@@ -1,5 +1,7 @@
 package tallygate.gateway.mysql.discrepancy;
 
+import java.util.Collections;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.task.InquiryTasks;
 
 /** SQL for the {@code discrepancy} table. */
@@ -12,14 +14,59 @@ public final class DiscrepancySql {
 
     public static final String COLUMNS = SELECT + "  FROM discrepancy\n";
 
-    /** Also searches by the order's tasks, since a statement's row need not name the order that the ledger knows. */
-    static final String OF_ORDER = SELECT + """
-          FROM (SELECT id AS found_id FROM discrepancy WHERE biz_id = ?
-                UNION
-                SELECT d.id FROM async_task t STRAIGHT_JOIN discrepancy d FORCE INDEX (k_task) ON d.task_id = t.id
-                 WHERE t.biz_id = ?) of_order
-               STRAIGHT_JOIN discrepancy FORCE INDEX (PRIMARY) ON id = found_id
+    /**
+     * Pairs of an order and a discrepancy that concerns it: by name, through one of its tasks, or as one of the many that
+     * a grouped report counts. Takes a list of placeholders, which it repeats {@link #ORDER_LISTS} times.
+     */
+    private static final String CONCERNED = """
+        SELECT biz_id AS order_id, id AS found_id FROM discrepancy FORCE INDEX (k_order) WHERE biz_id IN (%1$s)
+         UNION
+        SELECT order_id, discrepancy_id FROM discrepancy_order WHERE order_id IN (%1$s)
+         UNION
+        SELECT t.biz_id, d.id FROM async_task t FORCE INDEX (k_biz) STRAIGHT_JOIN discrepancy d FORCE INDEX (k_task) ON d.task_id = t.id
+         WHERE t.biz_id IN (%1$s)
+         UNION
+        SELECT t.biz_id, s.discrepancy_id FROM async_task t FORCE INDEX (k_biz) STRAIGHT_JOIN stuck_entry s FORCE INDEX (k_task) ON s.task_id = t.id
+         WHERE t.biz_id IN (%1$s)
+         UNION
+        SELECT t.biz_id, g.discrepancy_id FROM async_task t FORCE INDEX (k_biz) STRAIGHT_JOIN ledger_gap g FORCE INDEX (k_task) ON g.task_id = t.id
+         WHERE t.biz_id IN (%1$s)
+         UNION
+        SELECT r.biz_id, d.id
+          FROM (SELECT t.biz_id, r.form_id FROM async_task t FORCE INDEX (k_biz)
+                  STRAIGHT_JOIN doubted_response r FORCE INDEX (k_task) ON r.task_id = t.id AND r.lease_epoch = t.lease_epoch
+                 WHERE t.biz_id IN (%1$s)
+                 UNION
+                SELECT s.biz_id, r.form_id FROM saga_instance s STRAIGHT_JOIN doubted_response r FORCE INDEX (k_saga) ON r.saga_id = s.saga_id
+                 WHERE s.biz_id IN (%1$s)) r
+          STRAIGHT_JOIN response_form f ON f.id = r.form_id
+          STRAIGHT_JOIN discrepancy d FORCE INDEX (uk_finding)
+                  ON d.source = CAST(f.source AS BINARY) AND d.reference = CAST(CONCAT(f.sender, '#', f.number) AS BINARY) AND d.kind = 'success-doubted'
         """;
+
+    static final int ORDER_LISTS = 7;
+
+    /** Orders are counted this many at a time. */
+    static final int COUNTED_ORDERS = 50;
+
+    static final String OF_ORDER = SELECT + "  FROM (" + CONCERNED.formatted("?")
+            + ") of_order STRAIGHT_JOIN discrepancy FORCE INDEX (PRIMARY) ON id = found_id\n";
+
+    static final String OPEN_OF_ORDERS =
+            """
+            SELECT order_id, COUNT(*) AS total FROM (%s) of_orders STRAIGHT_JOIN discrepancy FORCE INDEX (PRIMARY) ON id = found_id
+             WHERE status <> {discrepancy.resolved} GROUP BY order_id
+            """.formatted(CONCERNED.formatted(String.join(", ", Collections.nCopies(COUNTED_ORDERS, "?"))));
+
+    static final String ANY_OPEN =
+            "SELECT 1 FROM discrepancy WHERE status IN ({discrepancy.open}, {discrepancy.in_work}) LIMIT 1";
+
+    static final MultiRowSql ADD_ORDERS = MultiRowSql.of(
+            "INSERT INTO discrepancy_order (order_id, discrepancy_id) VALUES (…) ON DUPLICATE KEY UPDATE order_id ="
+                    + " order_id",
+            "(?, ?)");
+
+    static final String FORGET_ORDERS = "DELETE FROM discrepancy_order WHERE discrepancy_id = ?";
 
     /** Affects one row if the discrepancy is new, otherwise none. */
     static final String INSERT = """

@@ -2,11 +2,15 @@ package tallygate.gateway.mysql.discrepancy;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
@@ -19,6 +23,7 @@ import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.NoteColumns;
@@ -70,6 +75,7 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
                 .orElseThrow(
                         () -> new IllegalStateException("a discrepancy that was inserted is not there: " + finding));
         if (inserted == 1) {
+            addOrders(session, row, finding);
             if (finding.kind().equals(DiscrepancyKind.EFFECT_MISSING.code())) {
                 ProbeScheduler.askForBalanceNow(session, finding.bizId());
             }
@@ -95,6 +101,7 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
 
     private static void reopen(JdbcSession session, DiscrepancyRow row, DiscrepancyFinding finding)
             throws SQLException {
+        session.update(DiscrepancySql.FORGET_ORDERS, row.id());
         seen(session, DiscrepancySql.REOPEN_SEEN, row, finding);
         audit(session, RECONCILE, new DiscrepancyMove.Reopen("found again in " + finding.statement()), row);
     }
@@ -118,6 +125,16 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
                 sql, TextColumns.truncate(finding.statement(), 255), finding.task(), IdColumns.column(finding.bizId()));
         // The row is locked, so a count of 0 only means that the same values were written within one millisecond.
         amounts(params, finding).addAll(row.id(), row.version()).update();
+        addOrders(session, row, finding);
+    }
+
+    private static void addOrders(JdbcSession session, DiscrepancyRow row, DiscrepancyFinding finding)
+            throws SQLException {
+        Batches.update(
+                session,
+                DiscrepancySql.ADD_ORDERS,
+                finding.otherOrders().stream().sorted().toList(),
+                (to, order) -> to.addAll(IdColumns.column(order), row.id()));
     }
 
     @Override
@@ -251,7 +268,9 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
     public List<DiscrepancyRow> list(DiscrepancyQuery query) {
         List<String> conditions = new ArrayList<>(List.of("id < ?"));
         List<Object> values = new ArrayList<>();
-        query.order().map(IdColumns::column).ifPresent(order -> values.addAll(List.of(order, order)));
+        query.order()
+                .map(IdColumns::column)
+                .ifPresent(order -> values.addAll(Collections.nCopies(DiscrepancySql.ORDER_LISTS, order)));
         values.add(query.before());
         BiConsumer<String, Optional<?>> filter = (condition, value) -> value.ifPresent(present -> {
             conditions.add(condition);
@@ -276,6 +295,26 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
         String select = query.order().isPresent() ? DiscrepancySql.OF_ORDER : DiscrepancySql.COLUMNS;
         return transactor.list(
                 "list discrepancies", DiscrepancyRows::row, DiscrepancySql.list(select, conditions), values.toArray());
+    }
+
+    @Override
+    public ToIntFunction<String> openOfOrders(Collection<String> orders) {
+        List<byte[]> columns = IdColumns.columns(
+                orders.stream().filter(order -> !order.isEmpty()).distinct().toList());
+        Map<String, Integer> counts = new HashMap<>();
+        transactor.read("count discrepancies of orders", session -> {
+            boolean isAnyOpen = !columns.isEmpty()
+                    && session.prepare(DiscrepancySql.ANY_OPEN).exists();
+            for (int from = 0; isAnyOpen && from < columns.size(); from += DiscrepancySql.COUNTED_ORDERS) {
+                Params query = session.prepare(DiscrepancySql.OPEN_OF_ORDERS);
+                for (int i = 0; i < DiscrepancySql.ORDER_LISTS * DiscrepancySql.COUNTED_ORDERS; i++) {
+                    query.addBlob(columns.get(Math.min(from + i % DiscrepancySql.COUNTED_ORDERS, columns.size() - 1)));
+                }
+                query.forEach(row -> counts.put(row.text("order_id"), row.getInt("total")));
+            }
+            return counts;
+        });
+        return order -> counts.getOrDefault(IdColumns.text(order), 0);
     }
 
     @Override

@@ -37,7 +37,7 @@ import tallygate.gateway.task.TaskId;
 /** Completes some entries to the payments that they belong to. */
 final class PaymentLineReader {
     private static final MultiRowSql TASKS = MultiRowSql.of(
-            "SELECT id, route, status, wait_reason, payment_flags FROM async_task WHERE id IN ((…))", "?");
+            "SELECT id, route, status, wait_reason, payment_flags, is_resend FROM async_task WHERE id IN ((…))", "?");
 
     /** A row of {@code ledger_entry}. */
     record Hit(

@@ -2,6 +2,7 @@ package tallygate.gateway.mysql.order;
 
 import java.math.BigDecimal;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.gateway.ledger.Money;
 import tallygate.signature.LetterCase;
@@ -13,9 +14,14 @@ import tallygate.signature.LetterCase;
  * @param amount in the form of {@link #amountTerm}, if the text is an amount
  */
 record SearchText(String orderPart, Optional<String> amount) {
+    /** A code or sign beside an amount, as in {@code EUR −24.90} or {@code 24,90 €}. */
+    private static final Pattern CURRENCY =
+            Pattern.compile("^(?:[A-Za-z]{3}\\h+|[A-Z]{0,2}\\p{Sc}\\h*)?[−-]?|\\h*[\\p{Sc}元円]$|\\h+[A-Za-z]{3}$");
+
     /** A comma counts as the decimal point before one or two digits, and otherwise separates thousands. */
     static SearchText of(String text) {
-        String plain = text.matches("\\d{1,3}(\\.\\d{3})+,\\d{1,2}") ? text.replace(".", "") : text;
+        String number = CURRENCY.matcher(text).replaceAll("");
+        String plain = number.matches("\\d{1,3}(\\.\\d{3})+,\\d{1,2}") ? number.replace(".", "") : number;
         plain = plain.replaceFirst(",(?=\\d{1,2}$)", ".").replace(",", "");
         return new SearchText(
                 orderTerm(text),

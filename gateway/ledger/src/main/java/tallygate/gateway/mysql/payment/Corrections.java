@@ -2,7 +2,9 @@ package tallygate.gateway.mysql.payment;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,6 +63,37 @@ public final class Corrections {
                                 || task.fact().reports(entry.effect()))
                         .toList();
         return new Correction.Preview(standing, added);
+    }
+
+    /** Where these tasks stand in their payments. It leaves out a task whose payment is damaged, and takes no lock. */
+    public static Map<TaskId, Correction.Target> targets(JdbcSession session, List<TaskId> ids) throws SQLException {
+        Map<TaskId, Correction.Target> targets = new HashMap<>();
+        Map<TaskId, Payment> payments = new HashMap<>();
+        for (PaymentTask task : PaymentTaskRows.withoutPayloads(session).read(ids)) {
+            if (!payments.containsKey(task.id()) && isCorrectable(task)) {
+                BookingTransaction.tryDryRun(session, false, task)
+                        .ifPresent(payment -> payment.taskIds().forEach(id -> payments.put(id, payment)));
+            }
+            Payment payment = payments.get(task.id());
+            if (payment != null && isCorrectable(task)) {
+                List<Entry> entries = payment.periodOf(task.fact().paymentKey()).entries();
+                targets.put(
+                        task.id(),
+                        new Correction.Target(
+                                entries.isEmpty() ? "" : entries.getLast().order(),
+                                task.fact().report().isPresent()
+                                        && obstacle(task, payment, new Correction.VoidMovement())
+                                                .isEmpty(),
+                                obstacle(task, payment, new Correction.UndoVoid())
+                                        .isEmpty()));
+            }
+        }
+        return targets;
+    }
+
+    private static boolean isCorrectable(PaymentTask task) {
+        return !task.info().booking().isFromEarlierVersion()
+                || task.info().booking().needsBooking(task.fact().report().isPresent());
     }
 
     /** Makes the task due for booking. Returns false, with nothing done, if the correction does not apply to it. */
@@ -166,12 +199,7 @@ public final class Corrections {
     private static Optional<PaymentTask> task(JdbcSession session, boolean locks, TaskId id) throws SQLException {
         PaymentTaskRows rows = PaymentTaskRows.withoutPayloads(session);
         return (locks ? rows.lock(List.of(id)) : rows.read(List.of(id)))
-                .stream()
-                        .filter(task -> !task.info().booking().isFromEarlierVersion()
-                                || task.info()
-                                        .booking()
-                                        .needsBooking(task.fact().report().isPresent()))
-                        .findFirst();
+                .stream().filter(Corrections::isCorrectable).findFirst();
     }
 
     private static Optional<String> obstacle(PaymentTask task, Payment payment, Correction correction) {

@@ -65,6 +65,12 @@ final class HandQuestions {
         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
         ON DUPLICATE KEY UPDATE task_id = VALUES(task_id), outcome = VALUES(outcome), answer = VALUES(answer)
         """;
+    private static final String IS_DELIVERED_ADJUSTMENT = """
+        SELECT 1 FROM hand_booking h STRAIGHT_JOIN hand_question q ON q.booking_id = CAST(h.task_id AS BINARY)
+         WHERE h.order_id = (SELECT order_id FROM hand_booking WHERE reference = ? AND kind = ? AND task_id = 0 AND state = 'CONFIRMED' LIMIT 1)
+           AND h.task_id <> 0 AND NOT h.is_in_shop AND q.movement_effect = ? AND q.answer IN ('SAME', 'SAME_UNDELIVERED')
+        """;
+
     private static final String FORGET =
             "DELETE FROM hand_question WHERE account = ? AND reference = ? AND answer IN ('NONE', 'NOT_NEEDED')";
 
@@ -87,6 +93,13 @@ final class HandQuestions {
     /** Whether the question's task has been released, and booking has yet to apply that. */
     boolean isCalledAnother(String account, String reference) throws SQLException {
         return session.prepare(IS_CALLED_ANOTHER, IdColumns.column(account), IdColumns.column(reference))
+                .exists();
+    }
+
+    /** Whether the provider's movement has replaced an adjustment that was sent to the receivers. */
+    boolean wasCalledDeliveredAdjustment(EffectKey movement) throws SQLException {
+        return session.prepare(IS_DELIVERED_ADJUSTMENT, IdColumns.column(movement.reference()), movement.kindCode())
+                .addBytes(movement.toString())
                 .exists();
     }
 

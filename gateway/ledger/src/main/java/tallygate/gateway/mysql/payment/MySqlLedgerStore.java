@@ -40,7 +40,7 @@ public final class MySqlLedgerStore implements LedgerStore {
 
     private static final String SELECT = """
         SELECT e.occurred_at, e.effect_key, e.account, e.provider, e.kind, e.delta_minor, e.currency, e.order_id, e.payment_id,
-               e.corrects, e.task_id, e.is_test, e.is_unverified, e.entered_at, e.overlong, t.status, t.wait_reason, t.payment_flags
+               e.corrects, e.task_id, e.is_test, e.is_unverified, e.entered_at, e.overlong, t.status, t.wait_reason, t.payment_flags, t.is_resend
           FROM ledger_entry e FORCE INDEX (%s)
           LEFT JOIN async_task t ON t.id = e.task_id
         """;
@@ -170,6 +170,11 @@ public final class MySqlLedgerStore implements LedgerStore {
     }
 
     @Override
+    public Map<TaskId, Correction.Target> correctionTargets(List<TaskId> tasks) {
+        return database.read("read correction targets", session -> Corrections.targets(session, tasks));
+    }
+
+    @Override
     public Correction.Preview preview(TaskId task, Correction correction) {
         return database.transaction(
                 "preview correction", session -> Corrections.preview(session, false, task, correction));
@@ -264,7 +269,8 @@ public final class MySqlLedgerStore implements LedgerStore {
         if ((row.getInt("payment_flags") & PaymentFlag.IGNORED.bit()) != 0) {
             return LedgerRow.Delivery.IGNORED;
         }
-        return switch (TaskStatus.of(row.getInt("status"))) {
+        TaskStatus status = TaskStatus.of(row.getInt("status"));
+        return switch (row.getBoolean("is_resend") && status != TaskStatus.COMPENSATED ? TaskStatus.SUCCESS : status) {
             case PENDING, PROCESSING ->
                 row.getInt("wait_reason") == WaitReason.HELD.code()
                         ? LedgerRow.Delivery.HELD

@@ -2,17 +2,12 @@ package tallygate.gateway.payment.check;
 
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import tallygate.callback.Sentence;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
-import tallygate.gateway.discrepancy.DiscrepancyFinding;
-import tallygate.gateway.discrepancy.DiscrepancyQuery;
-import tallygate.gateway.discrepancy.DiscrepancyRow;
-import tallygate.gateway.discrepancy.DiscrepancyStatus;
+import tallygate.gateway.discrepancy.DiscrepancyRule;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.payment.query.LedgerCheckStore;
@@ -36,12 +31,10 @@ public final class LedgerMonitor {
     private static final int REST_FACTOR = 30;
 
     private static final Duration REST_MAX = Duration.ofMinutes(1);
-    private static final int RECHECKS = 20;
 
     private final LedgerCheckStore store;
     private final DiscrepancyStore discrepancies;
     private final RuntimeContext runtime;
-    private long recheckBefore = Long.MAX_VALUE;
 
     public LedgerMonitor(LedgerCheckStore store, DiscrepancyStore discrepancies, RuntimeContext runtime) {
         this.store = store;
@@ -54,25 +47,18 @@ public final class LedgerMonitor {
         return NextRun.after(step(Scan.CHANGED).orElse(INTERVAL));
     }
 
-    /** Checks the next page of all payments, rows and tasks, and resolves the differences that are gone. */
+    /** Checks the next page of all payments, rows and tasks. */
     public void sweep() {
         Scan.COMPLETE.forEach(this::step);
-        List<DiscrepancyRow> open = discrepancies.list(new DiscrepancyQuery(
-                Set.of(DiscrepancyStatus.OPEN),
-                Optional.empty(),
-                Optional.of(LedgerFindings.DIFFERS),
-                recheckBefore,
-                RECHECKS));
-        recheckBefore = open.size() < RECHECKS ? Long.MAX_VALUE : open.getLast().id();
-        for (DiscrepancyRow row : open) {
-            DiscrepancyFinding found = row.finding();
-            if (store.check(found.reference(), found.bizId())
-                    .filter(LedgerCheckStore.Difference::isDamage)
-                    .isEmpty()) {
-                discrepancies.explain(
-                        found.source(), found.reference(), found.kind(), Sentence.of("outcome.note.adds-up"));
-            }
-        }
+    }
+
+    /** The rule of {@code ledger-differs}. */
+    public static DiscrepancyRule rule(LedgerCheckStore store) {
+        return open -> DiscrepancyRule.Verdict.goneIf(
+                store.check(open.finding().reference(), open.finding().bizId())
+                        .filter(LedgerCheckStore.Difference::isDamage)
+                        .isEmpty(),
+                "outcome.note.adds-up");
     }
 
     /** Returns the pause before the next page; empty if it was not this node's turn. */

@@ -3,6 +3,7 @@ package tallygate.gateway.payment.plan;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
@@ -49,18 +50,19 @@ public final class LedgerFindings {
         if (chosen.reference().tier() == OrderReference.Tier.OPERATOR) {
             String order = chosen.reference().order();
             return about(
-                    task,
-                    DiscrepancyKind.ORDER_CONFLICT.code(),
-                    conflict.reference(),
-                    order,
-                    OptionalLong.empty(),
-                    "",
-                    Sentence.of(
-                            "ledger.carried-order",
+                            task,
+                            DiscrepancyKind.ORDER_CONFLICT.code(),
                             conflict.reference(),
                             order,
-                            rival.eventId(),
-                            rival.reference().order()));
+                            OptionalLong.empty(),
+                            "",
+                            Sentence.of(
+                                    "ledger.carried-order",
+                                    conflict.reference(),
+                                    order,
+                                    rival.eventId(),
+                                    rival.reference().order()))
+                    .alsoAbout(Stream.of(rival.reference().order()));
         }
         boolean isOrder = conflict.subject() == Conflict.Subject.ORDER;
         Sentence detail = isOrder
@@ -84,7 +86,8 @@ public final class LedgerFindings {
                 .withAmounts(
                         isOrder ? OptionalLong.empty() : minor(chosen),
                         isOrder ? OptionalLong.empty() : minor(rival),
-                        isOrder ? "" : amount(chosen).map(Money::currency).orElse(""));
+                        isOrder ? "" : amount(chosen).map(Money::currency).orElse(""))
+                .alsoAbout(Stream.of(rival.reference().order()));
     }
 
     private static Optional<Money> amount(Fact fact) {
@@ -267,17 +270,18 @@ public final class LedgerFindings {
         boolean hasOneCurrency =
                 entries.stream().allMatch(entry -> entry.amount().currency().equals(currency));
         return about(
-                task,
-                UNDELIVERED,
-                route + " " + first.key(),
-                first.order(),
-                hasOneCurrency
-                        ? OptionalLong.of(entries.stream()
-                                .mapToLong(entry -> entry.amount().minor())
-                                .sum())
-                        : OptionalLong.empty(),
-                hasOneCurrency ? currency : "",
-                detail);
+                        task,
+                        UNDELIVERED,
+                        route + " " + first.key(),
+                        first.order(),
+                        hasOneCurrency
+                                ? OptionalLong.of(entries.stream()
+                                        .mapToLong(entry -> entry.amount().minor())
+                                        .sum())
+                                : OptionalLong.empty(),
+                        hasOneCurrency ? currency : "",
+                        detail)
+                .alsoAbout(entries.stream().map(Entry::order));
     }
 
     /** The name that the route had when an {@link #UNDELIVERED} discrepancy was opened. */

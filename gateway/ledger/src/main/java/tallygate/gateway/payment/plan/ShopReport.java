@@ -105,10 +105,11 @@ public record ShopReport(DiscrepancyFinding finding, List<Baseline> baselines, L
         Sentence statement = Sentence.clauses(movements.stream()
                 .flatMap(movement -> comparison.statement(movement).stream())
                 .toList());
-        // Its task is on the provider's order, so the pages of both orders show a report about a move.
+
         return new ShopReport(
                 finding(report, Sentence.of("ledger.shop-should-show", route, statement))
-                        .about(task.id().value(), comparison.order(changed.getFirst())),
+                        .about(task.id().value(), comparison.order(changed.getFirst()))
+                        .alsoAbout(movements.stream().flatMap(comparison::orders)),
                 movements.stream()
                         .flatMap(movement -> comparison.newBaselines(movement, Optional.of(report)).stream())
                         .toList(),

@@ -60,6 +60,9 @@ public interface LedgerStore {
     /** The latest corrections that have changed the order, oldest first. */
     List<LoggedCorrection> correctionsOf(String order);
 
+    /** Leaves out the tasks that no correction applies to. */
+    Map<TaskId, Correction.Target> correctionTargets(List<TaskId> tasks);
+
     /** Oldest first. */
     List<LedgerRow> page(Filter filter, Optional<Cursor> after, int limit);
 

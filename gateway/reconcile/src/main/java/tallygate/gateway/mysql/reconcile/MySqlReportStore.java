@@ -112,6 +112,23 @@ public final class MySqlReportStore implements ReportStore {
     private static final String INCOMPLETE =
             CertificateSql.LATEST + " AND c.is_complete = 0 AND c.confirmed_at > UTC_TIMESTAMP(3) - INTERVAL 100 DAY";
 
+    /** A delivery that is merely retried has changed nothing. */
+    private static final String CHANGED_DAYS =
+            """
+            SELECT d.source, d.bill_day, MAX(IF(c.changed_at > d.seen_at, c.changed_at, NULL)) AS last_change,
+                   MAX(d.kind IN ('callback-missing', 'refund-unknown', 'refund-without-payment', 'dispute-unknown', 'refund-failed')) AS lacks_money
+              FROM (SELECT o.id, GREATEST(
+                           COALESCE((SELECT MAX(t.updated_at) FROM async_task t FORCE INDEX (k_biz) WHERE t.biz_id = o.biz_id AND o.biz_id <> '' AND %1$s), o.seen_at),
+                           COALESCE((SELECT t.updated_at FROM async_task t WHERE t.id = o.task_id AND %1$s), o.seen_at),
+                           COALESCE((SELECT t.updated_at FROM async_task t WHERE t.effect_key = CONCAT(o.source, ':', o.reference) AND %1$s), o.seen_at)) AS changed_at
+                      FROM discrepancy o
+                     WHERE o.status IN ({discrepancy.open}, {discrepancy.in_work}) AND o.bill_day IS NOT NULL
+                     LIMIT 100000) c
+              STRAIGHT_JOIN discrepancy d ON d.id = c.id
+             GROUP BY d.source, d.bill_day
+            HAVING last_change IS NOT NULL
+            """.formatted("(t.status IN ({task.success}, {task.compensated}) OR t.attempts = 0)");
+
     private static final String IS_OPEN = "d.status <> {discrepancy.resolved}";
     private static final String HOLDS_DAY = Stream.of(DiscrepancyKind.values())
             .filter(kind -> !kind.holdsDay())
@@ -449,6 +466,18 @@ public final class MySqlReportStore implements ReportStore {
                 "open discrepancies by day",
                 session -> bind(session.prepare(OPEN_BY_DAY), source, period)
                         .map(row -> row.date("bill_day"), row -> row.getLong("open_count")));
+    }
+
+    @Override
+    public List<ChangedDay> changedDays() {
+        return transactor.list(
+                "find changed days",
+                row -> new ChangedDay(
+                        row.text("source"),
+                        LocalDate.parse(row.getString("bill_day")),
+                        row.instant("last_change"),
+                        row.getBoolean("lacks_money")),
+                CHANGED_DAYS);
     }
 
     @Override

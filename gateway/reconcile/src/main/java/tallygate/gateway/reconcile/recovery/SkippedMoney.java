@@ -45,6 +45,7 @@ public final class SkippedMoney {
     private static final String MESSAGE = "opening.skipped";
     private static final int COUNT_ARGUMENT = 2;
     private static final int NAMED_MAX = 5;
+    private static final int ORDERS_MAX = 10_000;
 
     private final SkippedStore store;
     private final DiscrepancyStore discrepancies;
@@ -215,6 +216,7 @@ public final class SkippedMoney {
                                         amounts.stream().mapToLong(Money::minor).sum())
                                 : OptionalLong.empty(),
                         hasSum ? amounts.getFirst().currency() : "")
-                .onDay(movements.getFirst().day());
+                .onDay(movements.getFirst().day())
+                .alsoAbout(movements.reversed().stream().limit(ORDERS_MAX).map(Movement::order));
     }
 }

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.callback.Sentence;
@@ -81,7 +82,8 @@ final class Findings {
                 whole.english(),
                 Optional.of(day),
                 whole,
-                isDeliverable ? DiscrepancyFinding.Delivery.AVAILABLE : DiscrepancyFinding.Delivery.UNAVAILABLE);
+                isDeliverable ? DiscrepancyFinding.Delivery.AVAILABLE : DiscrepancyFinding.Delivery.UNAVAILABLE,
+                result instanceof MatchResult.OrderConflict(var _, var booked, var _) ? Set.of(booked) : Set.of());
     }
 
     /** An adjustment without the provider's reference cannot match its row. */

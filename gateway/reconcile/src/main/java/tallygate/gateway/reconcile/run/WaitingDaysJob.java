@@ -6,24 +6,32 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.CompletenessCertificate;
 import tallygate.gateway.reconcile.DayTotals;
+import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StoredCertificate;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.runtime.NextRun;
 
-/** Reconciles an incomplete day again once the deliveries or late webhooks that it waited for are done. */
+/**
+ * Reconciles an incomplete day again once the deliveries or late webhooks that it waited for are done, or the order of
+ * one of its discrepancies has changed.
+ */
 public final class WaitingDaysJob {
     public static final Duration INTERVAL = Duration.ofSeconds(5);
 
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
+
+    private static final Duration LOOK_INTERVAL = Duration.ofMinutes(2);
 
     private final Reconciliation.Stores stores;
     private final Function<String, Optional<Account>> accounts;
@@ -31,6 +39,11 @@ public final class WaitingDaysJob {
     private final InstantSource clock;
     /** By the certificate's digest. A check counts the day's tasks, so checks get rarer the longer a day waits. */
     private final Map<String, Instant> nextChecks = new HashMap<>();
+
+    /** The changes that have had their run. A run does not find every kind again, so they may still be listed. */
+    private final Set<ReportStore.ChangedDay> reconciled = new HashSet<>();
+
+    private Instant nextLook = Instant.EPOCH;
 
     public WaitingDaysJob(
             Reconciliation.Stores stores,
@@ -57,7 +70,35 @@ public final class WaitingDaysJob {
                 return NextRun.NOW;
             }
         }
+        if (!now.isBefore(nextLook) || nextLook.isAfter(now.plus(LOOK_INTERVAL))) {
+            nextLook = now.plus(LOOK_INTERVAL);
+            reconcileChangedDays();
+        }
         return NextRun.after(INTERVAL);
+    }
+
+    private void reconcileChangedDays() throws InterruptedException {
+        List<ReportStore.ChangedDay> changed = stores.reports().changedDays();
+        reconciled.retainAll(changed);
+        for (ReportStore.ChangedDay day : changed) {
+            Optional<Account> account = accounts.apply(day.source());
+            if (reconciled.add(day)
+                    && account.isPresent()
+                    && !stores.statements().files(day.source(), day.day()).isEmpty()
+                    && !(day.lacksMoney() && hasRecovered(day))) {
+                reconciliation.run(account.get(), day.day(), false);
+            }
+        }
+    }
+
+    /** The last run may have stopped at recover-max, and another would recover as many again. */
+    private boolean hasRecovered(ReportStore.ChangedDay day) {
+        return stores.statements().certificates(day.day()).stream()
+                .filter(last -> last.source().equals(day.source()))
+                .anyMatch(last -> CompletenessCertificate.parse(last.body())
+                        .at("/statement/rows")
+                        .findValuesAsText("verdict")
+                        .contains("recovered"));
     }
 
     private boolean mayBeComplete(Account account, StoredCertificate last) {

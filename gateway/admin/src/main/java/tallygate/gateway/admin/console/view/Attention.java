@@ -2,7 +2,6 @@ package tallygate.gateway.admin.console.view;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -27,6 +26,7 @@ import tallygate.gateway.alert.IncidentKind;
 import tallygate.gateway.alert.IncidentWording;
 import tallygate.gateway.alert.Incidents;
 import tallygate.gateway.identity.AccessToken;
+import tallygate.gateway.mysql.ingest.RejectedPayments;
 
 /**
  * What an operator must do now, with each problem once: the incidents, what the database shows before its alert opens,
@@ -268,26 +268,18 @@ public final class Attention {
         }
     }
 
+    /** Listed beside an alert about rejections too, since the payments are still missing when that has ended. */
     private void addRejections() {
-        Map<String, Long> rejections = now.rejections();
-        if (rejections.isEmpty()
-                || now.alerts().stream()
-                        .map(AlertView::kind)
-                        .anyMatch(
-                                Set.of(AlertKind.ENDPOINT_REFUSES_EVERYTHING.code(), AlertKind.WEBHOOKS_REJECTED.code())
-                                        ::contains)) {
-            return;
+        List<RejectedPayments.Missing> missing = now.rejections();
+        if (!missing.isEmpty()) {
+            add(
+                    "warn",
+                    context.text("overview.rejected", missing.size() >= 1_000 ? "1,000+" : missing.size()),
+                    context.text("overview.rejected-hint"),
+                    "/rejected/payments",
+                    "",
+                    List.of());
         }
-        String reason = Collections.max(rejections.entrySet(), Map.Entry.comparingByValue())
-                .getKey();
-        long total = rejections.values().stream().mapToLong(Long::longValue).sum();
-        add(
-                "warn",
-                context.text("overview.rejected", context.number(total)),
-                context.text("overview.rejected-hint", context.label("rejection", reason)),
-                "/rejected",
-                "",
-                List.of());
     }
 
     private void addTokens() {

@@ -9,9 +9,9 @@ import tallygate.gateway.admin.api.OrderQueryWording;
 import tallygate.gateway.admin.api.OrderTimeline;
 import tallygate.gateway.admin.api.TaskView;
 import tallygate.gateway.operations.TimelineEntry;
+import tallygate.gateway.payment.Correction;
 import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.task.LastOutcome;
-import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskEvent;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskState;
@@ -22,6 +22,8 @@ import tallygate.gateway.task.WaitReason;
  *
  * @param isProbing an outcome probe of the failed delivery is pending
  * @param route the state of its route, while it is pending
+ * @param canResend a request to send it again would be accepted
+ * @param target empty if it takes no correction, or the reader may make none
  */
 public record DeliveryView(
         TaskRow row,
@@ -29,7 +31,9 @@ public record DeliveryView(
         boolean isProbing,
         Optional<LaneView> route,
         boolean requiresApproval,
-        boolean isToBroker) {
+        boolean isToBroker,
+        boolean canResend,
+        Optional<Correction.Target> target) {
     /**
      * An action that the delivery's status allows.
      *
@@ -37,12 +41,17 @@ public record DeliveryView(
      */
     public record Action(String key, String name, String hint, boolean needsReason) {}
 
-    /** Whether it reports a movement itself, unlike a correction that the ledger has made. */
-    public boolean canVoid() {
-        PaymentInfo payment = row.payment();
-        return !payment.event().isFollowUp()
-                && !payment.booking().isVoided()
-                && (task.effectKey().isPresent() || !payment.ledger().effect().isEmpty());
+    /** The correction that is offered on this order's page. One that would act on another order is not. */
+    public Optional<String> correction(String order) {
+        return target.filter(one -> isOn(order) && (one.canVoid() || one.canUndoVoid()))
+                .map(one -> one.canVoid() ? "void" : "undo-void");
+    }
+
+    /** Whether its payment can be corrected, and has not been moved away from this order. */
+    public boolean isOn(String order) {
+        return target.filter(one ->
+                        order.isEmpty() || one.order().isEmpty() || one.order().equals(order))
+                .isPresent();
     }
 
     /** Where an event came from that no webhook brought. */
@@ -120,14 +129,20 @@ public record DeliveryView(
         }
         List<Action> actions = new ArrayList<>();
         boolean hasFailed = row.state() == TaskState.FAILED;
-        if (row.allows(TaskEvent.RETRY) && (hasFailed || isInBackoff(context))) {
+        if (row.allows(TaskEvent.RETRY)
+                && (hasFailed
+                        || (isInBackoff(context)
+                                && route.flatMap(LaneView::pauseReason).isEmpty()))) {
             actions.add(new Action("retry", context.text("order.retry"), context.text("order.same-key"), false));
         }
         if (row.allows(TaskEvent.RESOLVE) && !(hasFailed && isProbing)) {
             actions.add(new Action(
                     "settle", context.text(hasFailed ? "order.resolve" : "order.cancel"), endHint(context), true));
         }
-        if (row.allows(TaskEvent.RESEND)) {
+        if (canResend && row.allows(TaskEvent.TAKE_BACK)) {
+            actions.add(new Action(
+                    "take-back", context.text("order.take-back"), context.text("order.take-back-hint"), true));
+        } else if (canResend) {
             actions.add(new Action(
                     "force",
                     context.text("order.resend"),
@@ -150,7 +165,8 @@ public record DeliveryView(
                 : row.waitReason() == WaitReason.EARLY
                         && row.attempts() > 0
                         && !row.lastError().has(Cause.TOO_EARLY);
-        return context.text("order.final") + (mayBeQueued ? " " + context.text("common.may-be-queued") : "");
+        return context.text(row.payment().ledger().effect().isEmpty() ? "order.final" : "order.means-by-hand")
+                + (mayBeQueued ? " " + context.text("common.may-be-queued") : "");
     }
 
     private List<Action> releases(PageContext context) {

@@ -79,9 +79,10 @@ public final class Listing {
     /** Must be answered before its button is pressed. */
     public record Question(String name, String text, List<Choice> choices) {}
 
-    public record Button(String text, String action, Optional<Question> question) {
+    /** @param warning shown before a second click confirms it; empty if one click is enough */
+    public record Button(String text, String action, Optional<Question> question, String warning) {
         public Button(String text, String action) {
-            this(text, action, Optional.empty());
+            this(text, action, Optional.empty(), "");
         }
     }
 
@@ -112,6 +113,15 @@ public final class Listing {
             return new Field(label, name, "", false, List.of(), checks);
         }
 
+        /** A checkbox that must be ticked. */
+        public static Field confirmation(String text, String name) {
+            return new Field("", name, "", true, List.of(), List.of(new Choice("true", text)));
+        }
+
+        public Field with(String other) {
+            return new Field(label, name, other, isNeeded, choices, checks);
+        }
+
         public boolean isChecks() {
             return !checks.isEmpty();
         }
@@ -124,6 +134,9 @@ public final class Listing {
     public final List<Row> rows;
     public final List<Link> links = new ArrayList<>();
     public final List<String> remarks = new ArrayList<>();
+    /** Codes, keys and ids, which the page shows only on request. */
+    public final List<Row> details = new ArrayList<>();
+
     public final List<Filter> filters = new ArrayList<>();
     public final List<Form> forms = new ArrayList<>();
     public List<String> headings = List.of();
@@ -188,6 +201,11 @@ public final class Listing {
         return this;
     }
 
+    public Listing detail(String name, String value) {
+        details.add(Row.field(name, value, ""));
+        return this;
+    }
+
     public Listing link(String text, String href) {
         links.add(new Link(text, href));
         return this;
@@ -197,6 +215,11 @@ public final class Listing {
     public Listing filter(String label, String name, String value, List<Choice> choices) {
         filters.add(new Filter(label, name, value, choices));
         return this;
+    }
+
+    /** Applying the filters keeps this query parameter, unless it is empty. */
+    public Listing keeping(String name, String value) {
+        return value.isEmpty() ? this : filter("", name, value, List.of());
     }
 
     /** A text filter that shows the current value of its query parameter. */

@@ -4,11 +4,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 import tallygate.gateway.admin.api.PaymentListApi;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
+import tallygate.gateway.mysql.ingest.RejectedPayments;
 import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.payment.query.LoggedCorrection;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskRow;
 
 /**
  * An order's page.
@@ -21,6 +25,7 @@ public record OrderView(
         PaymentListApi.Order order,
         List<DeliveryView> events,
         List<LoggedCorrection> corrections,
+        List<RejectedPayments.Missing> rejected,
         boolean isCorrected,
         List<String> askable) {
 
@@ -56,17 +61,18 @@ public record OrderView(
     /** By payment id, a task through which that payment can be moved to another order. */
     public Map<String, TaskId> movable() {
         Map<String, TaskId> tasks = new LinkedHashMap<>();
-        for (LedgerRow entry : order.ledger().entries()) {
-            entry.task()
-                    .filter(_ -> entry.delivery() != LedgerRow.Delivery.EXPIRED)
-                    .ifPresent(task -> tasks.putIfAbsent(entry.paymentId(), task));
+        for (DeliveryView event : events.reversed()) {
+            TaskRow task = event.row();
+            if (event.isOn(order.id())
+                    && (!task.payment().ids().isEmpty() || !task.effectKey().isEmpty())) {
+                tasks.putIfAbsent(task.payment().paymentId(), task.id());
+            }
         }
-        if (tasks.isEmpty()) {
-            events.stream()
-                    .map(DeliveryView::row)
-                    .filter(task ->
-                            !task.payment().ids().isEmpty() || !task.effectKey().isEmpty())
-                    .forEach(task -> tasks.putIfAbsent(task.payment().paymentId(), task.id()));
+        // A payment's events may name it by different ids, and only one of those is on its entries.
+        Set<String> entered =
+                order.ledger().entries().stream().map(LedgerRow::paymentId).collect(Collectors.toSet());
+        if (tasks.keySet().stream().anyMatch(entered::contains)) {
+            tasks.keySet().retainAll(entered);
         }
         return tasks;
     }

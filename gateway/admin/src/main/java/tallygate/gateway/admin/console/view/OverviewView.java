@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import tallygate.gateway.admin.api.AlertsApi;
 import tallygate.gateway.alert.AlertKind.Runbook;
@@ -12,6 +11,7 @@ import tallygate.gateway.alert.Incident;
 import tallygate.gateway.alert.RecentDeliveries;
 import tallygate.gateway.identity.AccessToken;
 import tallygate.gateway.ingest.EndpointService;
+import tallygate.gateway.mysql.ingest.RejectedPayments;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.publicurl.UrlStatus;
 import tallygate.gateway.reconcile.books.Coverage;
@@ -25,7 +25,7 @@ public record OverviewView(
 
         List<EndpointService.EndpointUse> endpoints,
         List<LaneView> routes,
-        Map<String, Long> rejections,
+        List<RejectedPayments.Missing> rejections,
 
         List<AlertsApi.AlertView> alerts,
         List<Incident> incidents,

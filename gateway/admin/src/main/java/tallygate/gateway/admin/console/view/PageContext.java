@@ -10,6 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.UUID;
 import java.util.function.ToIntFunction;
 import tallygate.callback.Sentence;
 import tallygate.callback.provider.read.Amounts;
@@ -59,6 +60,11 @@ public record PageContext(
      */
     public record Reader(String name, Role role, User.Preferences preferences, ZoneId zone) {
         static final Reader NOBODY = new Reader("", Role.VIEWER, User.Preferences.STANDARD, ZoneId.of("UTC"));
+    }
+
+    /** Makes a form that is sent twice act once. */
+    public String formKey() {
+        return UUID.randomUUID().toString();
     }
 
     /** A message of the console's bundle in the reader's language. */

@@ -58,8 +58,9 @@ public final class QuestionView {
         boolean isTooLate = question.outcome() == HandQuestion.Outcome.NOTHING;
         if (context.may("reconcile")) {
             list.choice(
-                    context.text(isTooLate ? "discrepancy.resolve" : "question.same"),
-                    context.text(HandFindings.ifSame(question)),
+                    context.text(isTooLate ? "answer.shop-is-right" : "question.same"),
+                    context.text(HandFindings.ifSame(question))
+                            + (isTooLate ? "" : "\n" + context.text("answer.take-back-on-order")),
                     resolve,
                     version,
                     Field.text(context.text("common.resolution-note"), "reason"));

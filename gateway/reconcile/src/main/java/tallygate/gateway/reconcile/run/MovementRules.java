@@ -1,0 +1,66 @@
+package tallygate.gateway.reconcile.run;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
+import tallygate.gateway.discrepancy.DiscrepancyRow;
+import tallygate.gateway.discrepancy.DiscrepancyRule;
+import tallygate.gateway.discrepancy.DiscrepancyRule.Verdict;
+import tallygate.gateway.reconcile.LocalPayment;
+import tallygate.gateway.reconcile.StatementStore;
+import tallygate.gateway.task.TaskIds;
+
+/** The rules of the discrepancies whose reference is a movement, which need no statement to see that they are gone. */
+public final class MovementRules {
+    private final StatementStore ledger;
+
+    private MovementRules(StatementStore ledger) {
+        this.ledger = ledger;
+    }
+
+    public static Map<DiscrepancyKind, DiscrepancyRule> of(StatementStore ledger) {
+        var rules = new MovementRules(ledger);
+        return Map.of(
+                DiscrepancyKind.CALLBACK_MISSING, rules::missing,
+                DiscrepancyKind.OUTCOME_UNKNOWN, rules::unknown,
+                DiscrepancyKind.BANK_MISS, rules::unbacked,
+                DiscrepancyKind.REFUND_MISS, rules::unbacked,
+                DiscrepancyKind.STATUS_OVER, rules::unbacked);
+    }
+
+    private Optional<LocalPayment> booked(DiscrepancyFinding finding) {
+        return ledger.byEffects(finding.source(), List.of(finding.reference())).values().stream()
+                .findFirst();
+    }
+
+    /** Another amount, or an adjustment, is for the next reconciliation to judge. */
+    private Verdict missing(DiscrepancyRow open) {
+        DiscrepancyFinding finding = open.finding();
+        return Verdict.goneIf(
+                booked(finding)
+                        .filter(local -> !local.isVoided()
+                                && local.evidence() == LocalPayment.Evidence.EVENT
+                                && local.amountMinor().equals(finding.theirsMinor())
+                                && local.currency().equals(finding.currency()))
+                        .isPresent(),
+                "outcome.note.in-ledger-now");
+    }
+
+    private Verdict unknown(DiscrepancyRow open) {
+        return Verdict.goneIf(
+                booked(open.finding())
+                        .filter(local -> !local.isVoided()
+                                && !local.evidence().isAdjustment()
+                                && TaskIds.instantOf(local.id()).isAfter(open.openedAt()))
+                        .isPresent(),
+                "outcome.note.in-ledger-now");
+    }
+
+    private Verdict unbacked(DiscrepancyRow open) {
+        return booked(open.finding())
+                .map(local -> Verdict.goneIf(local.isVoided(), "outcome.note.voided-since"))
+                .orElse(Verdict.UNKNOWN);
+    }
+}
