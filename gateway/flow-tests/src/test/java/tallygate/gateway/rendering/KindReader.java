@@ -15,11 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.gateway.admin.AdminRig;
 import tallygate.gateway.admin.Browser;
 import tallygate.gateway.admin.api.DiscrepanciesApi;
+import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertLedger;
@@ -31,6 +33,7 @@ import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.identity.Role;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
@@ -140,6 +143,40 @@ final class KindReader implements AutoCloseable {
             assertThat(page("/discrepancies" + filter)).contains("/discrepancies/" + row.id());
             follow(PAGE_LINK, page("/discrepancies/" + row.id()));
         }
+    }
+
+    /** Opens the finding afresh, sees it on each of its orders, gives the answer that closes it, and finds it again. */
+    void accept(DiscrepancyFinding raised) {
+        var finding = DiscrepancyFinding.of(
+                        raised.kind(),
+                        raised.source(),
+                        "again-" + ++readers + ":" + raised.reference(),
+                        raised.statement(),
+                        raised.sentence())
+                .about(raised.task(), raised.bizId())
+                .withAmounts(raised.oursMinor(), raised.theirsMinor(), raised.currency())
+                .alsoAbout(raised.otherOrders().stream());
+        DiscrepancyStore store = rig.stores().discrepancies();
+        String path = "/discrepancies/" + store.open(finding).id();
+        List<String> orders = Stream.concat(Stream.of(finding.bizId()), finding.otherOrders().stream())
+                .filter(order -> !order.isEmpty())
+                .limit(5)
+                .map(LocalUrls::encode)
+                .toList();
+        choose(Language.ENGLISH);
+        for (String order : orders) {
+            assertThat(page("/order?orderId=" + order)).contains(path + "\"");
+            assertThat(page("/discrepancies?order=" + order)).contains(path + "\"");
+            assertThat(api("/api/v1/order?orderId=" + order))
+                    .contains(
+                            finding.reference().substring(0, finding.reference().indexOf(':')));
+        }
+
+        assertThat(page(path)).contains(path + "/resolve").doesNotContain(">Resolve<");
+        Browser.location(browser.post(path + "/resolve", Map.of("version", "0", "reason", "checked")));
+
+        assertThat(store.open(finding)).isInstanceOf(DiscrepancyStore.Opened.Settled.class);
+        orders.forEach(order -> assertThat(page("/order?orderId=" + order)).doesNotContain(path + "\""));
     }
 
     private void choose(Language language) {

@@ -53,6 +53,10 @@ public final class KindRendering implements BeforeEachCallback, AfterTestExecuti
                         var stored = reader.stored(row.kind());
                         assertThat(stored).as(claim).isNotEmpty();
                         reader.read(stored.getFirst());
+                        reader.accept(Raised.findings(DiscrepancyFinding.class).stream()
+                                .filter(found -> found.kind().equals(row.kind()))
+                                .findFirst()
+                                .orElse(stored.getFirst().finding()));
                     }
                 }
             }

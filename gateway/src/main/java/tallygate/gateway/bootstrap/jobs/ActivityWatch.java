@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import tallygate.gateway.discrepancy.DiscrepancyReview;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.payment.check.LedgerMonitor;
 import tallygate.gateway.reconcile.recovery.InquiryJob;
@@ -13,7 +14,6 @@ import tallygate.gateway.runtime.IdleBackoff.Rest;
 import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.selection.StuckEntriesJob;
-import tallygate.gateway.selection.UnselectedPaymentsJob;
 
 /** Looks at the database with one statement on behalf of all pollers, which rest until it or this node has work. */
 public final class ActivityWatch implements AutoCloseable {
@@ -56,8 +56,8 @@ public final class ActivityWatch implements AutoCloseable {
             new Rest(LedgerMonitor.INTERVAL, Duration.ofMinutes(1)),
             "ledger-sweep",
             new Rest(LedgerMonitor.INTERVAL, Duration.ofSeconds(40)),
-            "unselected-payments",
-            new Rest(UnselectedPaymentsJob.INTERVAL, Duration.ofSeconds(30)),
+            "discrepancy-review",
+            new Rest(DiscrepancyReview.INTERVAL, Duration.ofSeconds(30)),
             "stuck-entries",
             new Rest(StuckEntriesJob.INTERVAL, Duration.ofSeconds(30)),
             "payment-inquiry",

@@ -191,7 +191,7 @@ public final class MaintenanceJobs implements AutoCloseable {
 
     public void start(ApprovalStore approvals) {
         jobs.schedule("expired-requests", Duration.ofMinutes(10), approvals::reportExpired);
-        jobs.schedule("outdated-requests", Duration.ofMinutes(1), approvals::closeOutdated);
+        jobs.schedule("outdated-requests", Duration.ofMinutes(2), approvals::closeOutdated);
     }
 
     /** A start or a reload may have brought the key that a rejected payment was signed with. */

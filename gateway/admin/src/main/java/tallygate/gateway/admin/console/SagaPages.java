@@ -167,7 +167,7 @@ public final class SagaPages {
                     context.text("saga.open-rerun"),
                     SagaWording.address(rerun.get().id()));
         } else if (context.may("operate")) {
-            addActions(context, list, saga, lines);
+            addActions(context, list, saga, lines, outlook.mayCompensate());
         }
         return views.page(call, "saga", Map.of("list", list, "steps", steps, "payment", outlook.payment()));
     }
@@ -191,7 +191,11 @@ public final class SagaPages {
     }
 
     private void addActions(
-            PageContext context, Listing list, SagaAdminStore.Row saga, List<SagaAdminStore.Line> lines) {
+            PageContext context,
+            Listing list,
+            SagaAdminStore.Row saga,
+            List<SagaAdminStore.Line> lines,
+            boolean mayCompensate) {
         String path = SagaWording.address(saga.id()) + "/";
         List<SagaAdminStore.Letter> letters = store.openDeadLetters(saga.id());
         if (!letters.isEmpty() || saga.isHeld()) {
@@ -206,14 +210,14 @@ public final class SagaPages {
         }
         switch (saga.status()) {
             case CREATED, RUNNING -> {
-                if (saga.isHeld()) {
+                if (mayCompensate && saga.isHeld()) {
                     list.choice(
                             context.text("saga.compensate"),
                             context.text("saga.compensate-hint") + queueWarning(context, letters, lines),
                             path + "compensate",
                             Listing.Field.preset("", "checked", saga.updatedAt().toString()),
                             Listing.Field.text(context.text("common.reason"), "reason"));
-                } else {
+                } else if (mayCompensate) {
                     addAction(context, list, context.text("saga.compensate"), path + "compensate");
                 }
             }

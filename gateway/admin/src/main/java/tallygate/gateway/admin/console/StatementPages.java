@@ -64,9 +64,11 @@ public final class StatementPages {
                 .headings(List.of(text.get("name"), text.get("kind"), text.get("status"), text.get("detail")))
                 .emptyText(text.get("day.empty"), text.get("day.empty.hint"))
                 .filter(text.get("day"), "day", day.toString(), List.of())
-                .link(text.get("upload.title"), "/statements/upload")
                 .link(text.get("day.previous"), "/statements?day=" + day.minusDays(1))
                 .link(text.get("day.next"), "/statements?day=" + day.plusDays(1));
+        if (context.may(Permission.RECONCILE.word())) {
+            list.link(text.get("upload.title"), "/statements/upload");
+        }
         if (!imported.isEmpty() && context.may(Permission.RECONCILE.word())) {
             list.form(
                     text.get("run.title"),

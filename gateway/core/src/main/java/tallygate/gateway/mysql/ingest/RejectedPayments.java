@@ -31,7 +31,7 @@ import tallygate.gateway.task.intake.Rejection;
  * from the network of the endpoint's valid webhooks, or the endpoint has had none. The others are found only by search.
  */
 public final class RejectedPayments {
-    public static final Duration INTERVAL = Duration.ofSeconds(10);
+    public static final Duration INTERVAL = Duration.ofSeconds(15);
 
     private static final int PAGE = 200;
     private static final int LISTED_MAX = 1_000;
@@ -49,6 +49,8 @@ public final class RejectedPayments {
          OR EXISTS (SELECT 1 FROM async_task t WHERE t.effect_key = r.effect_key))
         """;
 
+    private static final String ANY_OPEN =
+            "SELECT 1 FROM rejected_callback WHERE claim IN (" + UNREAD + ", " + LIKELY + ") LIMIT 1";
     private static final String NEXT =
             "SELECT id FROM rejected_callback WHERE claim = " + UNREAD + " ORDER BY id LIMIT " + PAGE;
     private static final String READ_AGAIN =
@@ -157,6 +159,9 @@ public final class RejectedPayments {
 
     /** Reads the next new requests, and returns whether there may be more. */
     public boolean readNew(List<Endpoint> endpoints) {
+        if (!database.exists("find rejections to read", ANY_OPEN)) {
+            return false;
+        }
         List<Long> next = database.list("find new rejections", row -> row.getLong("id"), NEXT);
         Map<String, Set<String>> networks = new HashMap<>();
         for (long id : next) {

@@ -40,9 +40,11 @@ public final class OperatorUpdates {
         UPDATE async_task SET %s, %s WHERE id = ? AND %s AND status = {task.success} AND payload IS NOT NULL
         """.formatted(MARK_RESEND, RESTART, HAS_VERSION);
 
+    /** The new epoch sets the failed attempts of the resend apart from the delivery that stands. */
     private static final String END_RESEND = """
         UPDATE async_task
-           SET status = {task.success}, is_resend = FALSE, crashes = 0, wait_reason = {wait.none}, next_retry_time = UTC_TIMESTAMP(3), %s, %s
+           SET status = {task.success}, is_resend = FALSE, crashes = 0, wait_reason = {wait.none}, next_retry_time = UTC_TIMESTAMP(3),
+               lease_epoch = lease_epoch + 1, lease_owner = 0, last_outcome = {outcome.none}, %s, %s
          WHERE id = ? AND status = ? AND status IN ({task.pending}, {task.failed}) AND is_resend AND wait_reason <> {wait.held}
         """.formatted(CHANGED, WorkSql.RECHECK);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.InputStream;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.security.SecureRandom;
 import java.sql.SQLException;
@@ -16,7 +17,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -138,22 +138,82 @@ public final class Console {
     }
 
     public String press(String page, String button, String input) {
-        signIn();
-        MatchResult form = FORM.matcher(get(page).body().replace("&amp;", "&"))
-                .results()
-                .filter(found -> found.group(2).contains(">" + button + "</button>")
-                        || found.group(2).contains(">" + button + "</label>"))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError(page + " has no button " + button));
-        String fields = HIDDEN.matcher(form.group(2))
-                .results()
-                .map(field -> "&" + field.group(1) + "=" + URLEncoder.encode(field.group(2), UTF_8))
-                .collect(Collectors.joining("", input, ""));
-        Response response = send("POST", form.group(1), fields, "en");
+        Response response = submit(page, button, input);
         assertThat(response.status())
                 .as("%s on %s: %s", button, page, response.body())
                 .isEqualTo(303);
         return location;
+    }
+
+    public Response submit(String page, String button, String input) {
+        signIn();
+        Response shown = get(page);
+        if (location.startsWith("/confirm")) {
+            confirm();
+            shown = get(page);
+        }
+        return submitOn(shown.body(), button, input);
+    }
+
+    /** Confirms the password if the form needs that. */
+    public Response submitOn(String html, String button, String input) {
+        Form form = forms(html).stream()
+                .filter(found -> found.html().contains(">" + button + "</button>")
+                        || found.html().contains(">" + button + "</label>"))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no button " + button + " on: " + text(html)));
+        Response response = post(form, input);
+        if (!location.startsWith("/confirm")) {
+            return response;
+        }
+        String saved = URLDecoder.decode(location.replace("/confirm?to=", ""), UTF_8);
+        confirm();
+        return post(forms(get(saved).body()).getFirst(), "");
+    }
+
+    public void confirm() {
+        post(forms(get("/confirm").body()).getFirst(), "password=" + PASSWORD);
+    }
+
+    public record Form(String action, String html) {}
+
+    public static List<Form> forms(String html) {
+        return FORM.matcher(html)
+                .results()
+                .map(found -> new Form(found.group(1).replace("&amp;", "&"), found.group(2)))
+                .toList();
+    }
+
+    public static List<String> links(String html) {
+        return LINK.matcher(html.replace("&amp;", "&"))
+                .results()
+                .map(link -> link.group(1))
+                .toList();
+    }
+
+    public static String text(String html) {
+        return html.replaceAll("(?s).*<main[^>]*>|<[^>]*>", " ").replaceAll("\\s+", " ");
+    }
+
+    /** Sends the form's hidden fields, and the input. */
+    public Response post(Form form, String input) {
+        String fields = HIDDEN.matcher(form.html())
+                .results()
+                .map(field -> "&" + field.group(1) + "="
+                        + URLEncoder.encode(field.group(2).replace("&amp;", "&"), UTF_8))
+                .collect(Collectors.joining("", input, ""));
+        return send("POST", form.action(), fields.replaceFirst("^&", ""), "en");
+    }
+
+    /** Where the last response redirects to; empty if it does not. */
+    public String location() {
+        return location;
+    }
+
+    /** Follows redirects. */
+    public Response follow(String target) {
+        Response response = get(target);
+        return location.isEmpty() ? response : follow(location);
     }
 
     /** Follows every link from the overview, and returns what is broken. Lists are opened for one date only. */

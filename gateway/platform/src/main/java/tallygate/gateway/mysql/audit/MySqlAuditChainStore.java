@@ -104,11 +104,7 @@ public final class MySqlAuditChainStore implements AuditChainStore {
           FROM task_attempt p
           JOIN async_task t ON t.id = p.task_id AND t.lease_epoch = p.lease_epoch
          WHERE p.outcome IN ('retry', 'park', 'given-back') AND p.ended_at > UTC_TIMESTAMP(3) - INTERVAL 1 DAY
-           AND t.status = {task.success} AND NOT EXISTS (
-               SELECT 1
-                 FROM audit_log a
-                WHERE a.object_type = 'task' AND a.object_id = CONVERT(t.id, CHAR) COLLATE utf8mb4_bin
-                  AND a.action = 'task-resend-end' AND a.at >= p.ended_at)
+           AND t.status = {task.success}
          LIMIT ?
         """;
     private static final String HEAD_AT = "SELECT row_hash FROM audit_log WHERE chain_seq = ?";

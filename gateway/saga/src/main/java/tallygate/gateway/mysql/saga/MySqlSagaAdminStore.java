@@ -110,7 +110,10 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
             Optional<Money> price = PaymentStep.awaited(definition.get(), saga);
             return new Outlook(
                     definition.get().stepsAhead(saga),
-                    price.isEmpty() ? Optional.empty() : Optional.of(payment(session, saga, price.get(), feed)));
+                    price.isEmpty() ? Optional.empty() : Optional.of(payment(session, saga, price.get(), feed)),
+                    row.isHeld()
+                            ? !definition.get().isPivotDone(saga)
+                            : definition.get().mayRollBack(saga));
         });
     }
 

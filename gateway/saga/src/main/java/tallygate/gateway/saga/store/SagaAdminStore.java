@@ -100,8 +100,8 @@ public interface SagaAdminStore {
      * @param steps those that have not begun, by the definition that it started with; none once it rolls back
      * @param payment present while it waits for one
      */
-    record Outlook(List<Step> steps, Optional<AwaitedPayment> payment) {
-        public static final Outlook NOTHING = new Outlook(List.of(), Optional.empty());
+    record Outlook(List<Step> steps, Optional<AwaitedPayment> payment, boolean mayCompensate) {
+        public static final Outlook NOTHING = new Outlook(List.of(), Optional.empty(), false);
     }
 
     /**

@@ -1,0 +1,406 @@
+package tallygate.gateway.payment;
+
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.gateway.stepped.SteppedGateway;
+import tallygate.gateway.stepped.StubReceiver;
+import tallygate.gateway.stepped.badday.Console;
+
+/** A report is open while it is true, each answer can be taken back, and the console says only what has happened. */
+@Tag("slow")
+@Tag("mysql")
+class AnswerFlowTest {
+    private static final String CONFIG = """
+        approvals: off
+        endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders }]
+        routes: { orders: { handler: { kind: http, url: "RECEIVER/orders" }, %s } }
+        statements: { shop: { format: stripe, recover: never } }
+        """;
+    private static final String HEADER =
+            "balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,"
+                    + "payment_intent_id,payment_metadata[order_id]\n";
+
+    @TempDir
+    Path folder;
+
+    private SteppedGateway gateway;
+    private StripeShop shop;
+    private Console console;
+    private LocalDate day;
+
+    private void start(String route) throws Exception {
+        gateway = new SteppedGateway(folder, CONFIG.formatted(route));
+        shop = new StripeShop(gateway);
+        day = LocalDate.ofInstant(gateway.now(), ZoneOffset.UTC).plusDays(2);
+        gateway.assumeSwitched().skip(Duration.ofDays(4));
+        console = new Console(gateway);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        gateway.close();
+    }
+
+    /** Each row is {@code ORDER AMOUNT}, or that and a refund's id. */
+    private void reconcile(String... rows) {
+        var statement = new StringBuilder(HEADER);
+        for (String row : rows) {
+            String[] words = row.split(" ");
+            String source = words.length > 2 ? "refund," + words[2] : "charge,ch_" + words[0];
+            statement.append("txn_%s,%s 09:00:00,eur,%s,0,%3$s,%s,pi_%s,%5$s\n"
+                    .formatted(row.replace(" ", ""), day, words[1], source, words[0]));
+        }
+        assertThat(gateway.post("/api/v1/statements/shop/" + day, statement.toString())
+                        .status())
+                .isBetween(200, 202);
+        assertThat(gateway.post("/api/v1/statements/shop/" + day + "/run", "{}").status())
+                .isBetween(200, 202);
+        gateway.runUntilIdle();
+    }
+
+    private List<String> open() throws Exception {
+        return gateway.column("SELECT kind FROM discrepancy WHERE resolved_at IS NULL ORDER BY id");
+    }
+
+    private String page(String kind) throws Exception {
+        return "/discrepancies/" + gateway.number("SELECT MAX(id) FROM discrepancy WHERE kind = '" + kind + "'");
+    }
+
+    private String order(String order) {
+        console.signIn();
+        return console.get("/order?orderId=" + order).body();
+    }
+
+    private void press(String page, String button) {
+        console.press(page, button, "reason=checked");
+        gateway.advance(ofSeconds(10));
+    }
+
+    private Map<String, Long> received() {
+        return gateway.receiver().orders("/orders");
+    }
+
+    private void assertLedgerAddsUp() throws Exception {
+        assertThat(gateway.command("ledger", "verify").out()).contains("Payments that differ: 0.");
+        assertThat(gateway.get("/api/v1/audit/verify").json().path("unexplained"))
+                .isEmpty();
+    }
+
+    @Test
+    void aPaymentThatWasWronglyCalledBookedIsDeliveredAfterAll() throws Exception {
+        start("");
+        reconcile("A 45.00");
+        press(page("callback-missing"), "The shop has this payment");
+        shop.intent("A", 4500);
+        gateway.advance(ofSeconds(10));
+        press(page("booked-by-hand"), "Same money");
+        assertThat(received()).isEmpty();
+        assertThat(console.get(page("callback-missing")).body())
+                .contains("choose The shop lacks this")
+                .doesNotContain("/reopen");
+        assertThat(gateway.command("deliveries", "resend", shop.task("intent_A"), "--reason", "lacks it")
+                        .err())
+                .contains("--shop-lacks-it");
+
+        press("/order?orderId=A", "The shop lacks this");
+        shop.checkout("A", 4500);
+        shop.refund("A", "re_1", 500);
+        gateway.advance(ofMinutes(3));
+
+        assertThat(received()).isEqualTo(Map.of("A", 4000L));
+        assertThat(gateway.receiver()
+                        .requests("/orders")
+                        .getFirst()
+                        .json()
+                        .path("idempotencyKey")
+                        .asText())
+                .isEqualTo("shop:paid:pi_A");
+        assertThat(order("A")).contains("EUR 40.00 · delivered").doesNotContain("The shop lacks this");
+        assertThat(open()).isEmpty();
+        assertLedgerAddsUp();
+    }
+
+    @Test
+    void anAnswerIsTakenBackBeforeAnyWebhookHasCome() throws Exception {
+        start("");
+        reconcile("A 45.00");
+        press(page("callback-missing"), "The shop has this payment");
+
+        press(page("callback-missing"), "The shop does not have it after all");
+        press(page("callback-missing"), "The shop lacks this: deliver it");
+
+        assertThat(received()).isEqualTo(Map.of("A", 4500L));
+        assertThat(open()).isEmpty();
+    }
+
+    private void resolveAFailedPayment() throws Exception {
+        start("");
+        gateway.receiver().respond("/orders", 422);
+        shop.intent("A", 4500);
+        gateway.advance(ofSeconds(10));
+        gateway.receiver().respond("/orders", 204);
+        press("/order?orderId=A", "Mark as resolved");
+    }
+
+    @Test
+    void anAnswerThatALaterCorrectionHasReliedOnStands() throws Exception {
+        resolveAFailedPayment();
+        assertThat(order("A")).contains("The shop lacks this");
+        gateway.command("ledger", "assign", shop.task("intent_A"), "B", "--reason", "wrong cart");
+        gateway.advance(ofSeconds(10));
+
+        var refused = gateway.command(
+                "deliveries", "resend", shop.task("intent_A"), "--shop-lacks-it", "--reason", "lacks it");
+
+        assertThat(refused.err()).contains("was corrected on the assumption that the shop had it");
+        assertThat(order("A")).doesNotContain("The shop lacks this", "action=void", "assign-order");
+        assertThat(order("B")).contains("assign-order");
+    }
+
+    @Test
+    void anEventThatReplacedADeliveredAdjustmentIsNotDeliveredAsWell() throws Exception {
+        start("");
+        shop.checkout("A", 4500);
+        gateway.command(
+                "ledger",
+                "adjust",
+                "--endpoint",
+                "shop",
+                "--order",
+                "A",
+                "--kind",
+                "refunded",
+                "--amount",
+                "7.00",
+                "--currency",
+                "EUR",
+                "--reason",
+                "lost");
+        gateway.advance(ofSeconds(10));
+        shop.refund("A", "re_1", 700);
+        gateway.advance(ofSeconds(10));
+        press(page("booked-by-hand"), "Same money");
+
+        var refused = gateway.command(
+                "deliveries", "resend", shop.task("refund_re_1"), "--shop-lacks-it", "--reason", "lacks it");
+
+        assertThat(refused.err()).contains("was sent as an adjustment");
+        assertThat(received()).isEqualTo(Map.of("A", 3800L));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {503, 422})
+    void aResendAndItsEndLeaveAPaymentDelivered(int status) throws Exception {
+        start("");
+        shop.intent("A", 4500);
+        gateway.advance(ofSeconds(10));
+        gateway.receiver().respond("/orders", status);
+
+        press("/order?orderId=A", "Resend");
+        assertThat(order("A")).contains("EUR 45.00 · delivered");
+        assertThat(gateway.stores().backoff().pending("orders").money().amounts())
+                .isEmpty();
+
+        press("/order?orderId=A", status == 503 ? "Cancel delivery" : "Mark as resolved");
+        assertThat(order("A")).contains("EUR 45.00 · delivered").doesNotContain("booked by hand");
+        assertThat(gateway.column("SELECT status FROM async_task")).containsExactly("2");
+        assertLedgerAddsUp();
+    }
+
+    @Test
+    void eachReportOfADayClosesWhenItsOwnCauseIsGone() throws Exception {
+        start("");
+        shop.checkout("R", 4500);
+        gateway.receiver().respond("/orders", 422);
+        shop.intent("F", 1000);
+        gateway.advance(ofSeconds(10));
+        gateway.receiver().respond("/orders", 204);
+        reconcile("A 45.00", "Z 1.00", "R 45.00", "R -7.00 re_1", "F 10.00");
+        assertThat(open())
+                .containsExactlyInAnyOrder("callback-missing", "callback-missing", "refund-unknown", "task-failed");
+
+        shop.intent("A", 4500);
+        gateway.advance(ofMinutes(5));
+        assertThat(open()).containsExactlyInAnyOrder("callback-missing", "refund-unknown", "task-failed");
+
+        shop.refund("R", "re_1", 700);
+        gateway.advance(ofMinutes(5));
+        assertThat(open()).containsExactlyInAnyOrder("callback-missing", "task-failed");
+
+        press("/order?orderId=F", "Retry now");
+        gateway.advance(ofMinutes(5));
+        assertThat(open()).containsExactly("callback-missing");
+    }
+
+    @Test
+    void aDoubtShowsOnEachOfItsOrdersAndTheProbesReportsEndWithTheRepair() throws Exception {
+        start("probe: { url: \"RECEIVER/probe\", after: 5s }");
+        Set<String> applied = ConcurrentHashMap.newKeySet();
+        gateway.receiver()
+                .respond(
+                        "/probe",
+                        call -> StubReceiver.Reply.json(call.json().findValuesAsText("taskId").stream()
+                                .map(task -> "{\"taskId\":\"" + task + "\",\"applied\":" + applied.contains(task) + "}")
+                                .collect(Collectors.joining(",", "{\"answers\":[", "]}"))));
+        gateway.receiver().respond("/orders", _ -> StubReceiver.Reply.json("{\"code\":9999}"));
+        for (String order : List.of("A", "B", "C")) {
+            shop.intent(order, 4500);
+        }
+        gateway.advance(ofMinutes(3));
+        for (String order : List.of("A", "B", "C")) {
+            assertThat(gateway.get("/api/v1/discrepancies?order=" + order)
+                            .json()
+                            .findValuesAsText("kind"))
+                    .containsExactlyInAnyOrder("success-doubted", "effect-missing");
+            assertThat(order(order)).contains(page("success-doubted"));
+        }
+        assertThat(gateway.get("/api/v1/payments").json().findValuesAsText("openDiscrepancies"))
+                .containsExactly("2", "2", "2");
+
+        gateway.receiver().respond("/orders", call -> {
+            applied.add(call.json().path("taskId").asText());
+            return StubReceiver.Reply.of(204);
+        });
+        press(page("success-doubted"), "It is a failure: resend");
+        gateway.advance(ofMinutes(5));
+
+        assertThat(open()).isEmpty();
+    }
+
+    @Test
+    void theOrderInTheMiddleOfTwoMovesShowsTheReport() throws Exception {
+        start("");
+        gateway.reload(CONFIG.formatted("").replace("/orders\" }", "/orders\", format: original }"));
+        shop.checkout("A", 4500);
+        for (String order : List.of("B", "C")) {
+            gateway.command("ledger", "assign", shop.task("intent_A"), order, "--reason", "wrong cart");
+            gateway.advance(ofSeconds(10));
+        }
+
+        for (String order : List.of("A", "B", "C")) {
+            assertThat(order(order)).contains(page("correction-undelivered") + "\"");
+        }
+        assertThat(order("A")).doesNotContain(">Resend<");
+    }
+
+    @Test
+    void theConsoleCorrectsAnAmountAndUndoesAVoid() throws Exception {
+        start("");
+        shop.checkout("A", 5000);
+        shop.refund("A", "re_1", 700);
+        String refund = "/tasks/" + shop.task("refund_re_1");
+
+        press(refund + "/correction?action=void", "Void event");
+        assertThat(order("A"))
+                .contains(refund + "/correction?action=undo-void")
+                .doesNotContain(refund + "/correction?action=void");
+        press(refund + "/correction?action=undo-void", "Undo the void");
+        assertThat(received()).isEqualTo(Map.of("A", 4300L));
+
+        String preview = console.submit(
+                        "/ledger/adjust?orderId=A",
+                        "Preview",
+                        "endpoint=shop&orderId=A&kind=refunded&amount=1,070.00&currency=eur&booked=false")
+                .body();
+        assertThat(preview)
+                .contains("This refund is more than the order holds, which is EUR 43.00.", "name=\"exceedsPayment\"");
+        assertThat(gateway.command(
+                                "ledger",
+                                "adjust",
+                                "--endpoint",
+                                "shop",
+                                "--order",
+                                "A",
+                                "--kind",
+                                "refunded",
+                                "--amount",
+                                "43.01",
+                                "--currency",
+                                "EUR",
+                                "--reason",
+                                "typo")
+                        .err())
+                .contains("--exceeds-payment");
+        assertThat(received()).isEqualTo(Map.of("A", 4300L));
+
+        console.submitOn(preview, "Book by hand", "reason=goodwill&exceedsPayment=true");
+        gateway.advance(ofSeconds(10));
+        assertThat(received()).isEqualTo(Map.of("A", 4300L - 107_000));
+        assertLedgerAddsUp();
+    }
+
+    @Test
+    void aRejectedPaymentStaysInSightUntilItIsStoredOrDismissed() throws Exception {
+        start("");
+        for (String order : List.of("A", "A", "B", "C")) {
+            assertThat(gateway.stripe(gateway.node(), "shop", gateway.payment(order, 990), "whsec_b3RoZXI="))
+                    .isEqualTo(401);
+        }
+        gateway.webhook("/webhooks/shop", Map.of(), "GET /.env".getBytes(StandardCharsets.UTF_8));
+        gateway.advance(ofSeconds(20)).restart();
+        shop.checkout("D", 100);
+        shop.checkout("E", 100);
+        gateway.advance(ofMinutes(70));
+        console.signIn();
+        assertThat(console.get("/").body()).contains("rejected and are still missing: 3");
+        assertThat(console.get("/payments?q=A").status()).isEqualTo(303);
+        assertThat(order("A")).contains("A webhook about this order was rejected", "USD 9.90");
+
+        gateway.stripe("shop", gateway.payment("A", 990));
+        gateway.advance(ofSeconds(20));
+        assertThat(console.get("/").body()).contains("still missing: 2");
+        assertThat(order("A")).doesNotContain("was rejected");
+
+        press(
+                "/rejected/" + gateway.number("SELECT id FROM rejected_callback WHERE order_id = 'B'"),
+                "This is no real payment");
+        assertThat(console.get("/").body()).contains("still missing: 1");
+        gateway.skip(Duration.ofDays(40));
+        console.signIn();
+        assertThat(console.get("/").body()).doesNotContain("still missing");
+    }
+
+    @Test
+    void aForgeryFromAnotherNetworkIsFoundOnlyBySearch() throws Exception {
+        start("");
+        shop.checkout("A", 100);
+        gateway.execute("UPDATE async_task SET remote_address = '203.0.113.7'");
+
+        gateway.stripe(gateway.node(), "shop", gateway.payment("F", 990), "whsec_b3RoZXI=");
+        gateway.advance(ofSeconds(20));
+
+        assertThat(order("F")).contains("it may be forged");
+        assertThat(console.get("/").body()).doesNotContain("still missing");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"EUR 1,024.90", "€1,024.90", "1.024,90 €", "eur 1024.9", "#A-1002"})
+    void searchTakesWhatThePagesPrint(String text) throws Exception {
+        start("");
+        shop.checkout("A-1002", 102_490);
+        console.signIn();
+
+        assertThat(console.follow("/payments?q=" + URLEncoder.encode(text, StandardCharsets.UTF_8))
+                        .body())
+                .contains("pi_A-1002");
+    }
+}
