@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import tallygate.callback.Cause;
 import tallygate.callback.Outcome;
 import tallygate.callback.Sentence;
+import tallygate.callback.ShopReason;
 
 /** RabbitMQ, Redis, Kafka and {@code POST /api/v1/results} all read their results here. */
 class ConsumerResultTest {
@@ -20,7 +21,8 @@ class ConsumerResultTest {
                         7,
                         "",
                         new Outcome.Park(
-                                Sentence.of("outcome.early", "no such order").causedBy(Cause.TOO_EARLY),
+                                Sentence.of("outcome.early", ShopReason.of("no such order"))
+                                        .causedBy(Cause.TOO_EARLY),
                                 Duration.ofSeconds(9))));
     }
 }

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Cause;
 import tallygate.callback.Sentence;
+import tallygate.callback.ShopReason;
 import tallygate.callback.outbound.Called;
 import tallygate.signature.Header;
 
@@ -30,7 +31,8 @@ class ParticipantResponsesTest {
     void distinguishesRejectionFromUnknownOutcome() {
         assertThat(sent(409, "{\"reason\":\"FAILURE\"}"))
                 .isEqualTo(new Reply.Failed(
-                        Sentence.http(409).append(Sentence.verbatim(" FAILURE")), "{\"reason\":\"FAILURE\"}"));
+                        Sentence.http(409).append(Sentence.verbatim(" ")).append(ShopReason.of("FAILURE")),
+                        "{\"reason\":\"FAILURE\"}"));
         assertThat(sent(422, "")).isInstanceOf(Reply.Failed.class);
         assertThat(sent(500, "{\"reason\":\"FAILURE\"}")).isInstanceOf(Reply.Unknown.class);
         assertThat(sent(200, "<html>maintenance</html>")).isInstanceOf(Reply.Unknown.class);
@@ -57,7 +59,7 @@ class ParticipantResponsesTest {
         assertThat(asked(200, body)).isEqualTo(unknown);
         assertThat(sent(200, "{\"code\":200,\"msg\":\"ok\"}")).isInstanceOf(Reply.Done.class);
         assertThat(asked(200, "{\"state\":\"failed\",\"code\":409,\"reason\":\"sold out\"}"))
-                .isEqualTo(new Reply.Failed(Sentence.verbatim("sold out"), ""));
+                .isEqualTo(new Reply.Failed(ShopReason.of("sold out"), ""));
     }
 
     @Test
@@ -73,7 +75,7 @@ class ParticipantResponsesTest {
     void mapsStatusQueryResponses() {
         assertThat(asked(200, "{\"state\":\"done\",\"result\":{\"id\":1}}")).isEqualTo(new Reply.Done("{\"id\":1}"));
         assertThat(asked(200, "{\"state\":\"failed\",\"reason\":\"sold out\"}"))
-                .isEqualTo(new Reply.Failed(Sentence.verbatim("sold out"), ""));
+                .isEqualTo(new Reply.Failed(ShopReason.of("sold out"), ""));
         assertThat(asked(200, "{\"state\":\"running\"}")).isInstanceOf(Reply.Accepted.class);
         assertThat(asked(404, "")).isInstanceOf(Reply.NotSeen.class);
         assertThat(asked(200, "{\"state\":\"maybe\"}")).isInstanceOf(Reply.Unknown.class);

@@ -1,5 +1,6 @@
 package tallygate.gateway.task;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicLong;
@@ -63,5 +64,10 @@ public final class TaskIds {
     /** When the id was generated, by its node's clock. */
     public static Instant instantOf(TaskId id) {
         return Instant.ofEpochMilli((id.value() >>> (NODE_BITS + SEQUENCE_BITS)) + EPOCH_MILLIS);
+    }
+
+    /** How far apart the ids are that are made this far apart in time. */
+    public static long spanOf(Duration time) {
+        return time.toMillis() << (NODE_BITS + SEQUENCE_BITS);
     }
 }

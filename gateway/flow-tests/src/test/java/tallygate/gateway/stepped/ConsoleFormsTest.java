@@ -153,7 +153,7 @@ class ConsoleFormsTest {
     /** What a person would type, choose and tick. */
     private String input(Console.Form form, String page) {
         StringJoiner input = new StringJoiner("&");
-        if (form.html().contains("id=\"picked\"")) {
+        if (form.action().matches("/jobs|/tasks/release")) {
             Pattern.compile("<input(?=[^>]* form=\"picked\")[^>]* value=\"(\\d+)\"")
                     .matcher(page)
                     .results()
@@ -174,6 +174,9 @@ class ConsoleFormsTest {
                 case "name" -> "new" + ++names;
                 case "amount" -> "1.00";
                 case "currency" -> "EUR";
+                case "from" -> gateway.now().toString();
+                case "endpoint" -> "shop";
+                case "key" -> "key:0123abcd";
                 default -> value.find() ? value.group(1) : "";
             };
             if (!field.group().contains("checkbox") || !input.toString().contains(field.group(1) + "=")) {
@@ -244,8 +247,15 @@ class ConsoleFormsTest {
         long entriesAfter = audited();
         SteppedGateway.Response second = console.post(form, input);
 
-        softly.assertThat(console.location()).as("second %s", what).isEqualTo(next);
-        softly.assertThat(second.status()).as("second %s", what).isEqualTo(first.status());
+        if (first.status() == 200 && second.status() == 303) {
+            // A page that shows a secret is not stored.
+            softly.assertThat(console.get(console.location()).body())
+                    .as("second %s", what)
+                    .contains("This was done already");
+        } else {
+            softly.assertThat(console.location()).as("second %s", what).isEqualTo(next);
+            softly.assertThat(second.status()).as("second %s", what).isEqualTo(first.status());
+        }
         softly.assertThat(state()).as("after a second %s", what).isEqualTo(after);
         softly.assertThat(audited()).as("audited after a second %s", what).isEqualTo(entriesAfter);
         if (!TRIALS.matcher(form.action()).matches()) {

@@ -21,7 +21,7 @@ import tallygate.gateway.task.TaskRow;
  * @param oursMinor the gateway's amount, if any
  * @param theirsMinor the provider's amount, if any
  * @param currency ISO 4217; empty when no amount is involved
- * @param detail for the operator, without secrets or payload; truncated to 1000 characters
+ * @param detail for the operator, without secrets or payload
  * @param day the statement day that it keeps incomplete
  * @param sentence the detail in any language
  * @param otherOrders those that it concerns too; stored, but not read back

@@ -209,11 +209,26 @@ public final class ShopComparison {
                 .filter(movement::includes)
                 .flatMap(fact -> Stream.ofNullable(told.get(fact.eventId())))
                 .toList();
+        if (wasTypedAfterWebhook(movement)) {
+            return true;
+        }
         boolean isOnlyByHand = events.contains(Told.HAS_BY_HAND) && !events.contains(Told.NEVER_GETS);
         return forwarded.stream()
                 .map(balance -> sums(balance, movement))
                 .filter(shown -> !(isOnlyByHand && shown.isEmpty()))
                 .anyMatch(shown -> !shown.equals(wanted) || (isMoved && !shown.isEmpty()));
+    }
+
+    /** The shop may then have the money twice, as when it had a capture that the ledger could not book yet. */
+    private boolean wasTypedAfterWebhook(ShopMovement movement) {
+        return members()
+                .sorted(Comparator.comparing(Member::task))
+                .filter(member -> payment.factOf(member.task().value())
+                        .filter(movement::includes)
+                        .isPresent())
+                .map(member -> told.get(member.eventId()))
+                .dropWhile(one -> one != Told.HAS)
+                .anyMatch(one -> one == Told.HAS_BY_HAND);
     }
 
     /** By currency, without those that add up to nothing. */

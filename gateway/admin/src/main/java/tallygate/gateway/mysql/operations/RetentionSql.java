@@ -1,7 +1,9 @@
 package tallygate.gateway.mysql.operations;
 
 import java.util.List;
+import tallygate.gateway.mysql.encryption.BatchRequests;
 import tallygate.gateway.mysql.task.AdminSql;
+import tallygate.gateway.task.TaskIds;
 
 /** Retention statements. Each step covers a bounded range of the primary key. */
 public final class RetentionSql {
@@ -191,6 +193,14 @@ public final class RetentionSql {
            AND next_retry_time < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
         """;
 
+    /** While another task of a batch may be unfinished, the row keeps it from forwarding the request a second time. */
+    public static final String DELETE_BATCH_SENDERS =
+            deleteOrphans("batch_delivery") + """
+                AND NOT EXISTS (SELECT 1 FROM async_task t
+                                 WHERE t.id BETWEEN batch_delivery.task_id - %1$d AND batch_delivery.task_id + %1$d
+                                   AND t.status NOT IN ({task.success}, {task.compensated}))
+                """.formatted(TaskIds.spanOf(BatchRequests.SEARCH_WINDOW));
+
     /** These run after the tasks are deleted. A row written concurrently is removed by the next pass. */
     static final List<String> DELETE_ORPHANS = List.of(
             deleteOrphans("task_attempt"),
@@ -198,7 +208,7 @@ public final class RetentionSql {
             deleteOrphans("task_probe"),
             deleteOrphans("doubted_response"),
             deleteOrphans("callback_copy"),
-            deleteOrphans("batch_delivery"));
+            DELETE_BATCH_SENDERS);
 
     /** The next file that still has rows. The record of a file is kept for good, so the search starts at the rows. */
     static final String NEXT_FILE = """

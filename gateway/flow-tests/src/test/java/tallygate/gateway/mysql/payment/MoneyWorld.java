@@ -51,7 +51,9 @@ import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.mysql.GatewayStoreRig;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.operations.RetentionSql;
 import tallygate.gateway.mysql.payment.MoneyHistory.Act;
 import tallygate.gateway.mysql.payment.MoneyHistory.Step;
 import tallygate.gateway.mysql.payment.SimulatedNode.Response;
@@ -467,7 +469,11 @@ final class MoneyWorld {
         execute("DELETE FROM task_attempt WHERE task_id IN (SELECT id FROM async_task" + ended + ")");
         execute(LedgerDifferences.ALLOW_EXPIRY);
         execute("DELETE FROM async_task" + ended);
-        execute("DELETE FROM batch_delivery WHERE task_id NOT IN (SELECT id FROM async_task)");
+        try {
+            new JdbcSession(sql.getConnection()).update(RetentionSql.DELETE_BATCH_SENDERS, 0L, Long.MAX_VALUE);
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
         hasExpired = true;
     }
 
@@ -936,7 +942,9 @@ final class MoneyWorld {
                     .forEach(movement -> plugin.setEverywhere(
                             movement,
                             pluginOrders(
-                                    ledger, effect -> plugin.movement(effect).equals(movement))));
+                                    plugin,
+                                    ledger,
+                                    effect -> plugin.movement(effect).equals(movement))));
             return;
         }
         // What was typed by hand has no id that the shop knows, so the operator compares that kind of movement.
@@ -952,7 +960,7 @@ final class MoneyWorld {
             EffectKey effect = EffectKey.parse(EffectKeys.effect(line.group(3)));
             stated.computeIfAbsent(plugin.movement(effect), _ -> new HashMap<>())
                     .merge(
-                            SimulatedPlugin.shopOrder(effect, line.group(2)),
+                            plugin.shopOrder(effect, line.group(2)),
                             line.group(1) == null
                                     ? 0
                                     : Long.parseLong(line.group(1).replace(".", "")),
@@ -1074,22 +1082,21 @@ final class MoneyWorld {
     private Map<String, Long> expected(List<LedgerRow> ledger, SimulatedReceiver receiver) {
         if (!hasPayment(receiver)) {
             // A move before the route's decision has an operator correct the shop, which must then stay right.
-            return receiver instanceof SimulatedPlugin plugin ? pluginOrders(ledger, plugin::knows) : Map.of();
+            return receiver instanceof SimulatedPlugin plugin ? pluginOrders(plugin, ledger, plugin::knows) : Map.of();
         }
-        return receiver instanceof SimulatedPlugin
-                ? pluginOrders(ledger, _ -> true)
+        return receiver instanceof SimulatedPlugin plugin
+                ? pluginOrders(plugin, ledger, _ -> true)
                 : orders(ledger, receiver::selects);
     }
 
     /** Includes entries without an order, since a plugin finds the order by the payment's id. */
-    private static Map<String, Long> pluginOrders(List<LedgerRow> ledger, Predicate<EffectKey> selects) {
+    private static Map<String, Long> pluginOrders(
+            SimulatedPlugin plugin, List<LedgerRow> ledger, Predicate<EffectKey> selects) {
         Map<String, Long> orders = new TreeMap<>();
         ledger.stream()
                 .filter(row -> selects.test(key(row)))
                 .forEach(row -> orders.merge(
-                        SimulatedPlugin.shopOrder(key(row), row.order()),
-                        row.amount().minor(),
-                        Long::sum));
+                        plugin.shopOrder(key(row), row.order()), row.amount().minor(), Long::sum));
         orders.values().removeIf(net -> net == 0);
         return orders;
     }

@@ -25,9 +25,13 @@ import tallygate.gateway.text.SentenceJson;
 public final class DiscrepancyRows {
     private static final Logger log = LoggerFactory.getLogger(DiscrepancyRows.class);
 
+    /** The column {@code detail} is cut here, so a longer text is read from its sentence. */
+    static final int DETAIL_MAX = 1000;
+
     private DiscrepancyRows() {}
 
     public static DiscrepancyRow row(Row row) throws SQLException {
+        Sentence sentence = sentence(row);
         return new DiscrepancyRow(
                 row.getLong("id"),
                 row.getInt("version"),
@@ -41,9 +45,9 @@ public final class DiscrepancyRows {
                         row.optionalLong("ours_minor"),
                         row.optionalLong("theirs_minor"),
                         row.getString("currency"),
-                        row.getString("detail"),
+                        sentence.english().length() > DETAIL_MAX ? sentence.english() : row.getString("detail"),
                         row.optionalString("bill_day").map(LocalDate::parse),
-                        sentence(row),
+                        sentence,
                         DiscrepancyFinding.Delivery.values()[row.getInt("delivery")],
                         Set.of()),
                 DiscrepancyStatus.of(row.getInt("status")),

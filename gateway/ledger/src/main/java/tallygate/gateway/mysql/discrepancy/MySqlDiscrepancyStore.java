@@ -1,5 +1,6 @@
 package tallygate.gateway.mysql.discrepancy;
 
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,6 +40,7 @@ import tallygate.gateway.text.SentenceJson;
 
 /** Stores discrepancies. Each transition commits together with its audit entry. */
 public final class MySqlDiscrepancyStore implements DiscrepancyStore {
+    private static final int SENTENCE_BYTES_MAX = 65_535;
 
     public static final DiscrepancyWriter WRITER =
             new DiscrepancyWriter(MySqlDiscrepancyStore::open, MySqlDiscrepancyStore::explain);
@@ -107,15 +109,15 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
     }
 
     private static Params amounts(Params params, DiscrepancyFinding finding) throws SQLException {
+        String sentence = SentenceJson.write(finding.sentence()).toString();
+        boolean fits = sentence.getBytes(StandardCharsets.UTF_8).length <= SENTENCE_BYTES_MAX;
         return params.addAll(
                 finding.oursMinor(),
                 finding.theirsMinor(),
                 finding.currency(),
-                TextColumns.truncate(finding.detail(), 1000),
+                TextColumns.truncate(finding.detail(), DiscrepancyRows.DETAIL_MAX),
                 finding.day(),
-                finding.sentence().key().isEmpty() || finding.detail().length() > 1000
-                        ? null
-                        : SentenceJson.write(finding.sentence()).toString(),
+                finding.sentence().key().isEmpty() || !fits ? null : sentence,
                 finding.delivery().ordinal());
     }
 

@@ -55,8 +55,12 @@ public final class MySqlPaymentStore implements PaymentStore {
     private static final String CLAIM_BATCH =
             "INSERT INTO batch_delivery (batch_id, route, task_id) VALUES (?, ?, ?) ON DUPLICATE KEY UPDATE task_id ="
                     + " task_id";
+
+    /** Retention deletes a sender only if it has succeeded. */
     private static final String BATCH_SENDER = """
-        SELECT t.id, t.status FROM batch_delivery d JOIN async_task t ON t.id = d.task_id WHERE d.batch_id = ? AND d.route = ?
+        SELECT d.task_id AS id, COALESCE(t.status, {task.success}) AS status
+          FROM batch_delivery d LEFT JOIN async_task t ON t.id = d.task_id
+         WHERE d.batch_id = ? AND d.route = ?
         """;
 
     private final Transactor database;

@@ -224,7 +224,7 @@ public final class LedgerFindings {
         return DiscrepancyFinding.of(
                         UNDELIVERED,
                         EffectKeys.account(ended.source()),
-                        ended.route() + " batch:" + ended.id() + ":" + sender.epoch(),
+                        ended.route() + " batch:" + ended.id() + ":" + sender.id() + ":" + sender.epoch(),
                         FOUND_BY,
                         Sentence.of("ledger.forwarded-with-batch", ended.eventId(), ended.route(), sender.id()))
                 .about(ended.id().value(), ended.bizId())

@@ -88,6 +88,11 @@ final class PluginPlanner {
                         payment.isNew(entry) && movements.stream().anyMatch(movement -> movement.includes(entry)))
                 .findFirst();
         ShopReport.latestEntries(current, movements).forEach(entry -> route.leaveToOperator(entry.key()));
+        // An effect's latest entry may be one of nothing, after the reversal that has changed the movement.
+        movements.forEach(movement -> current.entries().reversed().stream()
+                .filter(movement::includes)
+                .findFirst()
+                .ifPresent(entry -> route.leaveToOperator(entry.key())));
         payment.add(ShopReport.ofBooking(
                 current, comparison, movements, payment.taskOf(route), route.settings.name(), newEntry));
     }

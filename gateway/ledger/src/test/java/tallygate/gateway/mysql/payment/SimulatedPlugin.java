@@ -25,6 +25,7 @@ import tallygate.gateway.task.EffectKeys;
 final class SimulatedPlugin extends SimulatedReceiver {
     private final List<PaymentEvent> webhooks;
     private final boolean hasRunningTotals;
+    private final boolean isSubscription;
     private final Set<PaymentEvent> known = new HashSet<>();
 
     /** The amount of each movement, by order. */
@@ -32,6 +33,7 @@ final class SimulatedPlugin extends SimulatedReceiver {
 
     SimulatedPlugin(SimulatedPayment payment) {
         super(false);
+        this.isSubscription = payment == SimulatedPayment.SUBSCRIPTION;
         this.webhooks = Stream.concat(payment.events().stream(), Stream.of(SimulatedPayment.FORGED))
                 .toList();
         this.hasRunningTotals =
@@ -42,8 +44,8 @@ final class SimulatedPlugin extends SimulatedReceiver {
      * A webhook that names a cart or no order names the payment, whose order the shop has known since checkout. For a
      * renewal, the shop makes an order of its own.
      */
-    static String shopOrder(EffectKey effect, String named) {
-        return SimulatedPayment.isOfRenewal(effect)
+    String shopOrder(EffectKey effect, String named) {
+        return isSubscription && SimulatedPayment.isOfRenewal(effect)
                 ? "renewal"
                 : named.isEmpty() || named.equals("cart") ? SimulatedPayment.ORDER : named;
     }
