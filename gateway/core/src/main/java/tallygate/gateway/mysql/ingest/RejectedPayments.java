@@ -13,12 +13,12 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.Judgement;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.ingest.endpoint.Endpoint;
-import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.intake.RejectedRequest;
 import tallygate.gateway.task.intake.RejectedStore;
 import tallygate.gateway.task.intake.Rejection;
@@ -185,7 +185,7 @@ public final class RejectedPayments {
         try {
             claimed = endpoint.bound().readProven(rejection.request()).stream()
                     .filter(event -> event.effect()
-                            .filter(effect -> EffectKey.parse(effect.key()).sign() != 0)
+                            .filter(effect -> sign(endpoint, effect.key()) != 0)
                             .isPresent())
                     .findFirst();
             isGenuine = claimed.isPresent()
@@ -208,7 +208,7 @@ public final class RejectedPayments {
                 || known.contains(network(rejection.request().remoteAddress()));
         PaymentEvent event = claimed.get();
         String effect = event.effect().orElseThrow().key();
-        int sign = EffectKey.parse(effect).sign();
+        int sign = sign(endpoint, effect);
         database.update(
                 "read rejection",
                 STORE_CLAIM,
@@ -221,6 +221,12 @@ public final class RejectedPayments {
                 TextColumns.truncate(event.currency(), 16),
                 id);
         return true;
+    }
+
+    private static int sign(Endpoint endpoint, String effect) {
+        return EffectKeys.kind(endpoint.account() + ":" + effect)
+                .map(kind -> kind.sign())
+                .orElse(0);
     }
 
     /** An address without its last part. */
