@@ -12,11 +12,11 @@
 !{boolean isUnfiltered = list.filters().named().isEmpty();}
 @template.layout(context = context, title = context.text("menu.deliveries"), content = @`
 <div class="lead"><div><h1>${context.text("menu.deliveries")}</h1><p>${list.headline()}</p></div>
-@if(!isReplay && list.filters().get("q").isEmpty())<a class="button" href="${list.filters().listAddress(true)}">${context.text("replay.title")}</a>@endif<a class="button" href="/jobs">${context.text("common.jobs")}</a><a class="button" href="${list.filters().address("/tasks.csv")}">${context.text("common.export-csv")}</a></div>
-<nav class="views" aria-label="${context.text("tasks.views")}">@for(String status : TaskList.STATUSES)<a href="${list.filters().with("q", "").with("status", status).listAddress(false)}" aria-current="${status.equals(list.filters().get("status")) ? "page" : null}">${status.isEmpty() ? context.text("common.all") : context.status(status)}</a>@endfor</nav>
+@if(!isReplay && list.filters().mayReplay())<a class="button" href="${list.filters().listAddress(true)}">${context.text("replay.title")}</a>@endif<a class="button" href="/jobs">${context.text("common.jobs")}</a><a class="button" href="${list.filters().address("/tasks.csv")}">${context.text("common.export-csv")}</a></div>
+<nav class="views" aria-label="${context.text("tasks.views")}">@for(String status : list.tabs())<a href="${list.filters().with("q", "").with("attempted", "").with("status", status).listAddress(false)}" aria-current="${status.equals(list.filters().get("status")) ? "page" : null}">${status.isEmpty() ? context.text("common.all") : context.status(status)}</a>@endfor</nav>
 <section class="card" aria-label="${context.text("tasks.search-filter")}">
 <details class="${isReplay ? "fold stays" : "fold"}" open><summary>${context.text("tasks.search-filter")}</summary><form method="get" action="/tasks"><div class="filter">
-<input type="hidden" name="status" value="${list.filters().get("status")}">@if(isReplay)<input type="hidden" name="replay" value="true">@endif
+@if(isReplay)<input type="hidden" name="replay" value="true">@endif
 <label class="grow"><span>${context.text("common.order-event-task-transaction")}</span><input name="q" type="search" value="${list.filters().get("q")}" maxlength="300" autocomplete="off" spellcheck="false"></label>
 <label><span>${context.text("common.route")}</span><select name="route"><option value="">${context.text("common.all")}</option>@for(String word : list.choices("route"))<option value="${word}" selected="${word.equals(list.filters().get("route"))}">${context.truncate(word, 64)}</option>@endfor</select></label>
 <label><span>${context.text("common.received")}</span><select name="range"><option value="">${context.text("tasks.any-time")}</option>@for(String word : TaskList.RANGES)<option value="${word}" selected="${word.equals(list.filters().get("range"))}">${context.range(word)}</option>@endfor</select></label>
@@ -24,6 +24,7 @@
 <details class="more" open="${isReplay || list.filters().hasAdvanced()}"><summary>${context.text("tasks.more-filters")}</summary><div class="filter">
 <label><span>${context.text("common.received-from")} <small>${context.zone().getId()}</small></span><input type="datetime-local" step="1" name="from" value="${list.timeField(context, "from")}"></label>
 <label><span>${context.text("common.received-before")} <small>${context.zone().getId()}</small></span><input type="datetime-local" step="1" name="to" value="${list.timeField(context, "to")}"></label>
+<label><span>${context.text("common.status")}</span><select name="status">@for(String status : TaskList.STATUSES)<option value="${status}" selected="${status.equals(list.filters().get("status"))}">${status.isEmpty() ? context.text("common.all") : context.status(status)}</option>@endfor</select></label>
 <label><span>${context.text("common.endpoint")}</span><select name="endpoint"><option value="">${context.text("common.all")}</option>@for(String word : list.choices("endpoint"))<option value="${word}" selected="${word.equals(list.filters().get("endpoint"))}">${context.truncate(word, 64)}</option>@endfor</select></label>
 <label><span>${context.text("common.provider")}</span><select name="provider"><option value="">${context.text("common.all")}</option>@for(String word : list.choices("provider"))<option value="${word}" selected="${word.equals(list.filters().get("provider"))}">${context.truncate(word, 64)}</option>@endfor</select></label>
 <label><span>${context.text("common.event-type")}</span><input name="eventType" value="${list.filters().get("eventType")}" maxlength="255" placeholder="charge.*"></label>
@@ -43,6 +44,7 @@
 @if(list.tasks().isEmpty())
 <div class="void"><h2>${list.found().isBounded() ? context.text("tasks.no-matches-so-far") : isUnfiltered ? context.text("tasks.no-webhook-arrived-yet") : context.text("tasks.no-matching-tasks")}</h2>
 <p>${isUnfiltered ? context.text("tasks.register-endpoint-address-provider") : context.text("tasks.remove-filter-search-by")}</p>
+@if(list.filters().selectsFailed())<p><a href="${list.filters().with("status", "pending").listAddress(false)}">${context.text("tasks.retrying-are-pending")}</a></p>@endif
 <p class="line">@if(isUnfiltered)<a class="button main" href="/endpoints">${context.text("common.endpoints")}</a>@else<a class="button" href="/tasks">${context.text("tasks.clear-all")}</a>@endif</p></div>
 @else
 @template.tasktable(context, list.tasks(), list.canPick(context) || list.canRelease(context))

@@ -420,7 +420,8 @@ public final class AdminModule {
                         views,
                         stores.discrepancies(),
                         stores.reconcile().statements(),
-                        stores.reconcile().reconciliation().reports(),
+                        new PeriodReports(stores.reconcile().reconciliation(), stores.ledger()),
+                        reconciliation.statementService()::account,
                         this::coverage)
                 .routes());
         routes.addAll(

@@ -67,9 +67,13 @@ public record TaskSearch(
         }
     }
 
-    /** A range of arrival times. */
-    public record Span(Optional<Instant> from, Optional<Instant> to) {
+    /** @param isOfAttempts it is a range of successes and failed attempts, with both ends, and not of arrivals */
+    public record Span(Optional<Instant> from, Optional<Instant> to, boolean isOfAttempts) {
         public static final Span EVER = new Span(Optional.empty(), Optional.empty());
+
+        public Span(Optional<Instant> from, Optional<Instant> to) {
+            this(from, to, false);
+        }
 
         public boolean contains(Instant time) {
             return from.filter(time::isBefore).isEmpty()

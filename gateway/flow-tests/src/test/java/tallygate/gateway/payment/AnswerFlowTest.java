@@ -8,6 +8,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -377,6 +378,31 @@ class AnswerFlowTest {
         gateway.skip(Duration.ofDays(40));
         console.signIn();
         assertThat(console.get("/").body()).doesNotContain("still missing");
+    }
+
+    @Test
+    void theListOfAnHourHasTheDeliveriesThatSucceededOrFailedInIt() throws Exception {
+        start("");
+        shop.checkout("before", 100);
+        gateway.receiver().respond("/orders", 503);
+        shop.checkout("retried", 100);
+        gateway.advance(ofMinutes(1));
+        Instant from = gateway.now();
+        gateway.advance(ofMinutes(10));
+        Instant until = gateway.now();
+        gateway.advance(ofSeconds(1));
+        shop.checkout("after", 100);
+        console.signIn();
+
+        assertThat(console.get("/tasks?attempted=" + from + "/" + until).body())
+                .contains(">retried<")
+                .doesNotContain(">before<", ">after<");
+        assertThat(console.get("/tasks?route=orders&attempted=" + from.minusSeconds(600) + "/" + from)
+                        .body())
+                .contains(">retried<", ">before<")
+                .doesNotContain(">after<");
+        assertThat(console.get("/tasks?attempted=yesterday").status()).isEqualTo(400);
+        assertThat(console.get("/tasks?status=failed").body()).contains("still being retried are under Pending");
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.HexFormat;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.json.PlainJson;
+import tallygate.gateway.stepped.badday.Console;
 import tallygate.project.Repository;
 import tallygate.signature.HashAlgorithm;
 
@@ -206,6 +208,74 @@ class MonthCloseFlowTest {
                 .isEqualTo("45.00");
         assertThat(month().at("/closing/laterEntries/0/order").asText()).isEqualTo("D");
         assertThat(sheet("later").getFirst()).contains("EUR,45.00,50.00");
+    }
+
+    @Test
+    void aClosedPeriodListsABankAmountThatWasEnteredLater() throws Exception {
+        pay("A", 4500, "eur", 0);
+        upload("activity", ACTIVITY + charge("A", 45, "45.00,eur", 0));
+        upload("payouts", payout(44));
+        var console = new Console(gateway);
+        console.signIn();
+        String page = books("").replace("/api/v1", "");
+        assertThat(console.get(page).body()).contains("Close this period").doesNotContain("Close the month");
+        json(gateway.post(books("/close"), "{}"));
+
+        console.submit("/books/shop/payouts/po_1", "Check the payout", "amount=40.00");
+
+        assertThat(sheet("later")).anyMatch(line -> line.contains("EUR,0.00,-4.00"));
+        assertThat(console.get(page).body()).contains("Totals have changed since");
+    }
+
+    @Test
+    void theOverviewOfTheBooksSaysThatAClosedMonthOrACompleteDayHasChanged() throws Exception {
+        YearMonth month = YearMonth.from(day(4));
+        gateway.skip(Duration.between(
+                gateway.now(), month.plusMonths(1).atDay(2).atTime(1, 0).toInstant(ZoneOffset.UTC)));
+        first = month.atEndOfMonth().minusDays(3);
+        pay("A", 4500, "eur", 0);
+        upload("activity", ACTIVITY + charge("A", 45, "45.00,eur", 0));
+        uploadAs(
+                "Itemized_balance_change_from_activity_EUR_%s_to_%s_UTC.csv"
+                        .formatted(month.atDay(1), month.atEndOfMonth()),
+                ACTIVITY + charge("A", 45, "45.00,eur", 0));
+        json(gateway.post("/api/v1/statements/shop/" + month.atDay(1) + "/run?through=" + day(3), "{}"));
+        gateway.runUntilIdle();
+        json(gateway.post("/api/v1/books/shop/close?month=" + month, "{}"));
+        var console = new Console(gateway);
+        console.signIn();
+        assertThat(Console.text(console.get("/books").body()))
+                .contains(day(1) + " complete")
+                .doesNotContain("changed since");
+
+        pay("D", 500, "eur", 1);
+
+        assertThat(Console.text(console.get("/books").body()))
+                .contains("closed, but changed since", day(1) + " incomplete");
+    }
+
+    @Test
+    void twoFilesThatGiveARecoveredPaymentDifferentOrdersAreReportedUntilItIsMoved() throws Exception {
+        gateway.reload(CONFIG.formatted("", "recover: statement"));
+        pay("A", 4500, "eur", 0);
+        String rows = ACTIVITY + charge("A", 45, "45.00,eur", 0) + charge("B", 20, "20.00,eur", 1);
+        upload("copy", rows.replace("pi_B,B", "pi_B,456").replace("pi_A,A", "pi_A,a"));
+        assertThat(gateway.receiver().orders("/orders")).containsEntry("456", 2000L);
+
+        upload("original", rows.replace("pi_B,B", "pi_B,000456"));
+
+        assertThat(open())
+                .singleElement()
+                .satisfies(found -> assertThat(found.path("detail").asText()).contains("order 456", "order 000456"));
+        String task =
+                gateway.column("SELECT id FROM async_task WHERE biz_id = '456'").getFirst();
+        var console = new Console(gateway);
+        console.signIn();
+        console.confirm();
+        json(gateway.post("/api/v1/tasks/" + task + "/assign-order", "{\"orderId\":\"000456\",\"reason\":\"zeros\"}"));
+        console.submit("/approvals/" + gateway.number("SELECT MAX(id) FROM approval"), "Approve and execute", "");
+        gateway.advance(Duration.ofMinutes(1));
+        assertThat(open()).isEmpty();
     }
 
     @Test
@@ -409,7 +479,10 @@ class MonthCloseFlowTest {
         assertThat(openKinds()).containsExactly("bank-miss");
         assertThat(json(gateway.get("/api/v1/discrepancies?kind=ledger-only")).findValuesAsText("kind"))
                 .containsExactly("bank-miss");
-        assertThat(sheet("discrepancies")).singleElement().asString().endsWith(",only in the ledger");
+        assertThat(sheet("discrepancies"))
+                .singleElement()
+                .asString()
+                .endsWith(",the ledger has money that the provider does not confirm");
 
         acceptAll();
 

@@ -45,10 +45,17 @@ public final class TrackedIncident {
      * What a channel has got.
      *
      * @param unresolved the leading alerts of its messages, until they are sent as resolved
+     * @param wasCritical whether one of them was; null if an earlier release has stored this
      */
-    record Told(Severity severity, Instant firstAt, Instant at, Set<String> causes, List<Alert> unresolved) {
+    record Told(
+            Severity severity,
+            Instant firstAt,
+            Instant at,
+            Set<String> causes,
+            List<Alert> unresolved,
+            @Nullable Boolean wasCritical) {
         Told with(Severity other, List<Alert> left) {
-            return new Told(other, firstAt, at, causes, left);
+            return new Told(other, firstAt, at, causes, left, wasCritical);
         }
     }
 
@@ -238,7 +245,10 @@ public final class TrackedIncident {
         List<Alert> unresolved = new ArrayList<>(unresolvedAt(channel));
         unresolved.removeIf(alert -> alert.key().equals(lead.key()));
         unresolved.add(lead);
-        told.put(channel, new Told(lead.severity(), before.map(Told::firstAt).orElse(at), at, known, unresolved));
+        boolean wasCritical = lead.severity() == Severity.CRITICAL || (before.isPresent() && !lacksCritical(channel));
+        told.put(
+                channel,
+                new Told(lead.severity(), before.map(Told::firstAt).orElse(at), at, known, unresolved, wasCritical));
         announcedAt = announcedAt == null ? at : announcedAt;
     }
 
@@ -281,6 +291,12 @@ public final class TrackedIncident {
     /** When its quiet time was over. */
     public Optional<Instant> endedAt() {
         return Optional.ofNullable(endedAt);
+    }
+
+    /** Whether the channel has had messages about it, but no critical one. */
+    public boolean lacksCritical(String channel) {
+        Told sent = told.get(channel);
+        return sent != null && Boolean.FALSE.equals(sent.wasCritical());
     }
 
     /** When each channel first got it. */

@@ -205,7 +205,9 @@ public final class JobsApi {
 
     /** @throws ProblemException 404 */
     public BulkJob find(long job) {
-        return bulk.find(job).orElseThrow(() -> ProblemException.notFound("error.no-job", job));
+        BulkJob found = bulk.find(job).orElseThrow(() -> ProblemException.notFound("error.no-job", job));
+        // Only a running job's results are recorded in the background.
+        return found.state() != BulkJob.State.RUNS && found.progress().sent() > 0 ? bulk.settle(job) : found;
     }
 
     private AdminResponse job(AdminRequest call) {

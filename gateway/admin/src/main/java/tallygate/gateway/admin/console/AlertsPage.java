@@ -39,7 +39,7 @@ public final class AlertsPage {
                 "alerts",
                 Map.of(
                         "attention",
-                        new Attention(context, overview.read()),
+                        new Attention(context, overview.read(), latest),
                         "ended",
                         EndedIncident.of(context, latest),
                         "isCut",

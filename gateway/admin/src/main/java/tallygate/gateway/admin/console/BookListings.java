@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.BiPredicate;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import tallygate.callback.Sentence;
 import tallygate.config.text.Messages;
@@ -163,7 +163,7 @@ public record BookListings(PageContext context, Messages text) {
 
     Listing inTransit(List<PeriodReports.InTransit> items) {
         return listing(
-                text.get("sheet.in-transit"),
+                text.get("in-transit.title"),
                 "order day figure difference note",
                 items.stream()
                         .map(item -> row(
@@ -224,7 +224,8 @@ public record BookListings(PageContext context, Messages text) {
         return new Row("", href, Stream.of(cells).map(Cell::of).toList());
     }
 
-    Listing months(Set<String> accounts, YearMonth current, BiPredicate<String, Period> isClosed) {
+    /** @param closed the report of an account's month, if that is closed */
+    Listing months(Set<String> accounts, YearMonth current, BiFunction<String, Period, Optional<PeriodReport>> closed) {
         return listing(
                 text.get("months"),
                 "month account status",
@@ -236,11 +237,18 @@ public record BookListings(PageContext context, Messages text) {
                                         address(account, "", Period.of(month)),
                                         Cell.of(month.toString()),
                                         Cell.of(account),
-                                        isClosed.test(account, Period.of(month))
-                                                ? Cell.withIcon("good", context.text("reconciliation.month-closed"))
-                                                : Cell.withIcon("idle", context.text("reconciliation.month-open")))))
+                                        closed.apply(account, Period.of(month))
+                                                .map(this::closedStatus)
+                                                .orElse(Cell.withIcon(
+                                                        "idle", context.text("reconciliation.month-open"))))))
                         .toList(),
                 "no-rows");
+    }
+
+    private Cell closedStatus(PeriodReport month) {
+        return month.changes().isEmpty()
+                ? Cell.withIcon("good", context.text("reconciliation.month-closed"))
+                : Cell.withIcon("warn", context.text("reconciliation.month-changed"));
     }
 
     Listing mentions(String id, List<Mentions.Mention> mentions) {

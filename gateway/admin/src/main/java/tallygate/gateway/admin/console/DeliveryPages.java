@@ -60,7 +60,7 @@ public final class DeliveryPages {
     private AdminResponse list(AdminRequest call) {
         PageContext context = views.context(call);
         TaskList.Filters filters = TaskList.Filters.of(call::query, context);
-        boolean isReplay = call.query("replay").isPresent() && filters.get("q").isEmpty();
+        boolean isReplay = call.query("replay").isPresent() && filters.mayReplay();
         if (differs(call.query("from"), filters.get("from")) || differs(call.query("to"), filters.get("to"))) {
             return AdminResponse.seeOther(filters.listAddress(isReplay)); // form fields are in the user's time zone
         }
@@ -99,6 +99,13 @@ public final class DeliveryPages {
     private static String headline(PageContext context, TaskList.Filters filters) {
         if (!filters.get("q").isEmpty()) {
             return context.text("tasks.exact-matches-by-order");
+        }
+        TaskSearch.Span span = filters.span(context);
+        if (span.isOfAttempts()) {
+            return context.text(
+                    "tasks.attempted",
+                    context.time(span.from().orElseThrow()),
+                    context.time(span.to().orElseThrow()));
         }
         if (!filters.get("orderPrefix").isEmpty()) {
             return context.text("tasks.sorted-by-order");

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import tallygate.callback.handler.ResponseForm;
 import tallygate.config.text.Language;
+import tallygate.gateway.admin.RouteStatus;
 import tallygate.gateway.admin.api.HistoryApi;
 import tallygate.gateway.admin.console.view.LaneView;
 import tallygate.gateway.admin.console.view.Listing;
@@ -130,7 +131,7 @@ public final class LanePages {
                     context.text("route.last-attempt"),
                     "/tasks/" + lane.failure().get().task());
         }
-        if (context.may("operate") && !lane.pending().equals("0")) {
+        if (context.may("operate") && !lane.pending().equals("0") && lane.status() != RouteStatus.PAUSED) {
             list.form(
                     context.text("route.retry-title"),
                     lane.retryAction(),

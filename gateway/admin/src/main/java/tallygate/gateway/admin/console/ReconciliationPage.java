@@ -7,6 +7,8 @@ import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -24,10 +26,13 @@ import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.identity.Permission;
-import tallygate.gateway.reconcile.ReportStore;
+import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StoredCertificate;
 import tallygate.gateway.reconcile.books.Coverage;
+import tallygate.gateway.reconcile.books.PeriodReport;
+import tallygate.gateway.reconcile.books.PeriodReports;
+import tallygate.gateway.reconcile.statement.Period;
 
 /** Each account's coverage, the last seven days, and open discrepancies. */
 public final class ReconciliationPage {
@@ -36,19 +41,22 @@ public final class ReconciliationPage {
     private final Views views;
     private final DiscrepancyStore discrepancies;
     private final StatementStore statements;
-    private final ReportStore reports;
+    private final PeriodReports reports;
+    private final Function<String, Optional<Account>> accountNamed;
     private final Supplier<List<Coverage>> accounts;
 
     public ReconciliationPage(
             Views views,
             DiscrepancyStore discrepancies,
             StatementStore statements,
-            ReportStore reports,
+            PeriodReports reports,
+            Function<String, Optional<Account>> accountNamed,
             Supplier<List<Coverage>> accounts) {
         this.views = views;
         this.discrepancies = discrepancies;
         this.statements = statements;
         this.reports = reports;
+        this.accountNamed = accountNamed;
         this.accounts = accounts;
     }
 
@@ -89,8 +97,10 @@ public final class ReconciliationPage {
                                                 .map(Coverage::account)
                                                 .collect(Collectors.toSet()),
                                         YearMonth.from(today),
-                                        (account, month) ->
-                                                reports.closing(account, month).isPresent())));
+                                        (name, month) -> reports.store()
+                                                .closing(name, month)
+                                                .flatMap(_ -> accountNamed.apply(name))
+                                                .map(account -> reports.refresh(account, month)))));
     }
 
     /** Each account's days are those of its own time zone. */
@@ -122,7 +132,9 @@ public final class ReconciliationPage {
     private Row row(PageContext context, LocalDate day, int accountCount) {
         Map<String, Boolean> certified = statements.certificates(day).stream()
                 .collect(Collectors.toMap(
-                        StoredCertificate::source, StoredCertificate::isComplete, Boolean::logicalAnd));
+                        StoredCertificate::source,
+                        certificate -> certificate.isComplete() && isStillComplete(certificate),
+                        Boolean::logicalAnd));
         long complete =
                 certified.values().stream().filter(isComplete -> isComplete).count();
         Cell state = certified.isEmpty()
@@ -142,6 +154,12 @@ public final class ReconciliationPage {
                                         "reconciliation.complete-label",
                                         complete,
                                         Math.max(accountCount, certified.size()))));
+    }
+
+    private boolean isStillComplete(StoredCertificate certificate) {
+        return accountNamed.apply(certificate.source()).stream()
+                .flatMap(account -> reports.days(account, Period.of(certificate.day())).stream())
+                .noneMatch(day -> day.status() == PeriodReport.DayStatus.INCOMPLETE);
     }
 
     private static Listing open(PageContext context, List<DiscrepancyStore.Count> counts) {

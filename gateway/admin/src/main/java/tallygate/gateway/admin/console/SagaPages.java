@@ -75,7 +75,11 @@ public final class SagaPages {
         long after = call.beforeId();
         Optional<String> order = call.query("order").filter(text -> !text.isBlank());
         Optional<SagaStatus> wanted = call.query("status").flatMap(SagaPages::state);
-        List<SagaAdminStore.Row> found = store.list(wanted, order, after == Long.MAX_VALUE ? 0 : after, ROWS + 1);
+        boolean isOfHeld = call.query("status").equals(Optional.of("held"));
+        boolean isFiltered = isOfHeld || wanted.isPresent() || order.isPresent();
+        List<SagaAdminStore.Row> found = isOfHeld
+                ? store.open(ROWS).held()
+                : store.list(wanted, order, after == Long.MAX_VALUE ? 0 : after, ROWS + 1);
         List<Row> rows = new ArrayList<>();
         for (SagaAdminStore.Row saga : found.subList(0, Math.min(ROWS, found.size()))) {
             rows.add(new Row(
@@ -93,18 +97,24 @@ public final class SagaPages {
         int letters = context.waiting().deadLetters();
         Listing list = new Listing(context, context.text("common.sagas"), context.text("saga.lead"), rows)
                 .columns("common.saga", "common.order", "common.status", "saga.step", "saga.updated")
-                .whenEmpty("saga.no-saga-yet", "saga.route-saga-starts-one")
+                .whenEmpty(
+                        isFiltered ? "saga.none-matches" : "saga.no-saga-yet",
+                        isFiltered ? "saga.remove-filter" : "saga.route-saga-starts-one")
                 .filter(context.text("common.order"), "order", order.orElse(""), List.of())
                 .nextPage(
                         found.size() > ROWS
                                 ? call.nextPageUrl(found.get(ROWS - 1).row(), "order", "status")
                                 : "");
-        for (SagaStatus status : List.of(SagaStatus.RUNNING, SagaStatus.COMPENSATING, SagaStatus.COMPENSATION_FAILED)) {
+        for (SagaStatus status : List.of(
+                SagaStatus.RUNNING, SagaStatus.COMPENSATING, SagaStatus.COMPENSATED, SagaStatus.COMPENSATION_FAILED)) {
             if (wanted.filter(status::equals).isEmpty()) {
                 list.link(SagaWording.status(context, status), "/sagas?status=" + word(status));
             }
         }
-        if (wanted.isPresent()) {
+        if (!isOfHeld) {
+            list.link(context.text("saga.on-hold"), "/sagas?status=held");
+        }
+        if (isFiltered) {
             list.link(context.text("common.all"), "/sagas");
         }
         list.link(context.text("saga.dead-letters-label", letters), "/dead-letters");
@@ -203,7 +213,9 @@ public final class SagaPages {
         }
         for (SagaAdminStore.Letter letter : letters) {
             list.choice(
-                    context.text("saga.skip-named", context.shortened(letter.step())),
+                    context.text(
+                            letter.requestId().contains(":c:") ? "saga.skip-undo" : "saga.skip-named",
+                            context.shortened(letter.step())),
                     context.text("saga.skip-hint") + queueWarning(context, List.of(letter), lines),
                     "/dead-letters/" + LocalUrls.encode(letter.requestId()) + "/skip",
                     Listing.Field.text(context.text("common.reason"), "reason"));

@@ -66,6 +66,11 @@ public final class StatementPages {
                 .filter(text.get("day"), "day", day.toString(), List.of())
                 .link(text.get("day.previous"), "/statements?day=" + day.minusDays(1))
                 .link(text.get("day.next"), "/statements?day=" + day.plusDays(1));
+        if (!imported.isEmpty()) {
+            list.link(
+                    context.text("reconciliation.open-discrepancies"),
+                    "/discrepancies?from=" + day + "&through=" + day);
+        }
         if (context.may(Permission.RECONCILE.word())) {
             list.link(text.get("upload.title"), "/statements/upload");
         }

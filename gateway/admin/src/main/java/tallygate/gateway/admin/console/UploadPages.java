@@ -133,7 +133,11 @@ public final class UploadPages {
     private AdminResponse follow(AdminRequest call, StatementJob job) {
         boolean reconciled = StatementsApi.succeedsWithin(job, WAIT, StatementPages.language(views.context(call)))
                 && !job.reports().isEmpty();
-        return reconciled ? Notice.done("notice.reconciled").showOn(call, result(job)) : progress(call, job);
+        boolean isRepeat = !job.imported().isEmpty() && job.imported().stream().allMatch(file -> file.wasKnown());
+        return reconciled
+                ? Notice.done(isRepeat ? "notice.file-known" : "notice.reconciled")
+                        .showOn(call, result(job))
+                : progress(call, job);
     }
 
     /** Names the form's page, to which a job that fails later returns. */

@@ -18,14 +18,4 @@ public record Interval(Instant from, Instant until, EndpointCounts webhooks, Rou
     public boolean isEmpty() {
         return webhooks.equals(EndpointCounts.NONE) && deliveries.equals(RouteCounts.NONE);
     }
-
-    /**
-     * The earliest time at which one of its late deliveries may have been received. A delivery counts in the hour of
-     * its success, but the list of deliveries selects by arrival.
-     */
-    public Instant earliestArrival() {
-        return deliveries.late() == 0
-                ? from
-                : from.minus(deliveries.delays().percentile(100).orElseThrow());
-    }
 }

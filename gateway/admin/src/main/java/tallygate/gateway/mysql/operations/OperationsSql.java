@@ -30,6 +30,17 @@ public final class OperationsSql {
             + " AND (t.next_retry_time < ? OR t.id < ?) AND t.next_retry_time >= ?%s"
             + " ORDER BY t.next_retry_time DESC, t.id DESC LIMIT ?";
 
+    /** A task that has succeeded keeps the time of that in {@code next_retry_time}. */
+    static final String ATTEMPTED = """
+         WHERE t.id IN (SELECT id FROM (
+                   SELECT id FROM async_task FORCE INDEX (k_due)
+                    WHERE status = {task.success} AND lane IN (LANES) AND next_retry_time >= ? AND next_retry_time < ?
+                   UNION
+                   SELECT task_id FROM task_attempt FORCE INDEX (k_outcome)
+                    WHERE outcome IN ('retry', 'failed') AND ended_at >= ? AND ended_at < ?) attempted)
+           AND t.id < ?%s ORDER BY t.id DESC LIMIT ?
+        """;
+
     public static final String BY_ARRIVAL = " WHERE t.id < ? AND t.id >= ?%s ORDER BY t.id DESC LIMIT ?";
 
     /**

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
@@ -124,6 +125,15 @@ final class TaskIndexScan {
     }
 
     FoundTasks run() throws SQLException {
+        if (search.span().isOfAttempts()) {
+            Instant first = search.span().from().orElseThrow();
+            Instant end = search.span().to().orElseThrow();
+            String lanes = lanes().stream().map(String::valueOf).collect(Collectors.joining(", "));
+            long before = search.after().map(TaskIndexScan::number).orElse(Long.MAX_VALUE);
+            return page(
+                    read(OperationsSql.ATTEMPTED.replace("LANES", lanes), first, end, first, end, before),
+                    Optional.empty());
+        }
         if (search.filter().orderPrefix().isPresent()) {
             return byOrderPrefix(search.filter().orderPrefix().get().getBytes(StandardCharsets.UTF_8));
         }

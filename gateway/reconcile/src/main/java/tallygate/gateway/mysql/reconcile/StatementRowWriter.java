@@ -14,7 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tallygate.callback.Sentence;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
+import tallygate.gateway.mysql.discrepancy.MySqlDiscrepancyStore;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -22,6 +26,7 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.reconcile.StatementStore.StoredFile;
 import tallygate.gateway.reconcile.StoredStatementRow;
+import tallygate.gateway.reconcile.run.MovementRules;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.SameMovement;
@@ -44,6 +49,9 @@ final class StatementRowWriter {
                     + " f.sha256 WHERE own.id = ?";
     private static final MultiRowSql DELETE =
             MultiRowSql.of("DELETE FROM statement_row WHERE file_id = ? AND line IN ((…))", "?");
+
+    private static final String REPORTED =
+            "SELECT 1 FROM async_task WHERE effect_key = ? AND payment_flags & {flag.reconstructed} = 0 LIMIT 1";
 
     /** A stored row, or one of this batch, with its key. Compared by identity. */
     private static final class Known {
@@ -96,6 +104,7 @@ final class StatementRowWriter {
                 continue;
             }
             StoredStatementRow before = same.get().stored;
+            reportOtherOrder(before, row);
             StatementRow merged = merge(before.row(), row);
             if (!before.day().equals(file.day()) && belongsToDay.test(row)) {
                 // A row that was first imported under another day must count for its own, or that day could be complete
@@ -121,6 +130,41 @@ final class StatementRowWriter {
                 - (int) added.stream()
                         .filter(known -> known.stored.file() != file.id())
                         .count();
+    }
+
+    /** The first file's order stays. That matters only where no webhook names the order, as after a recovery. */
+    private void reportOtherOrder(StoredStatementRow before, StatementRow row) throws SQLException {
+        String first = before.row().ids().order();
+        String second = row.ids().order();
+        if (first.isEmpty()
+                || second.isEmpty()
+                || first.equals(second)
+                || row.ids().effects().isEmpty()
+                || sameUpload.contains(before.file())) {
+            return;
+        }
+        String effect = row.ids().effects().getFirst();
+        if (session.prepare(REPORTED, (Object) IdColumns.column(source + ":" + effect))
+                .first(_ -> true)
+                .isEmpty()) {
+            MySqlDiscrepancyStore.WRITER
+                    .opener()
+                    .open(
+                            session,
+                            DiscrepancyFinding.of(
+                                            DiscrepancyKind.ORDER_CONFLICT.code(),
+                                            source,
+                                            effect + MovementRules.OF_TWO_FILES,
+                                            "import",
+                                            Sentence.of(
+                                                    "finding.files-disagree",
+                                                    row.ids().transaction(),
+                                                    first,
+                                                    file.name(),
+                                                    second))
+                                    .aboutOrder(second)
+                                    .alsoAbout(Stream.of(first)));
+        }
     }
 
     private void load(List<Known> incoming) throws SQLException {

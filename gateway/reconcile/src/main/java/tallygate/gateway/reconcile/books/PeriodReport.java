@@ -39,6 +39,9 @@ public record PeriodReport(
         long openDiscrepancies,
         boolean isLedgerComplete,
         Optional<ReportStore.Closing> closing) {
+    /** The closings of earlier releases lack this total. */
+    private static final String BANK_DIFFERENCE = " bank-difference";
+
     public enum DayStatus {
         COMPLETE,
         INCOMPLETE,
@@ -115,6 +118,10 @@ public record PeriodReport(
                         amount.ifPresent(known -> totals.put(one.currency() + " settled." + code, known))));
         currencies.forEach(one -> Category.booked()
                 .forEach(category -> totals.put(one.currency() + " ledger." + category.code(), one.ledger(category))));
+        payouts.forEach(payout -> totals.merge(
+                payout.currency() + BANK_DIFFERENCE,
+                Amounts.scaled(payout.bankDifference(), payout.currency()),
+                BigDecimal::add));
         return totals;
     }
 
@@ -126,6 +133,7 @@ public record PeriodReport(
         Map<String, BigDecimal> then = closing.map(ReportStore.Closing::totals).orElse(now);
         return Stream.concat(then.keySet().stream(), now.keySet().stream())
                 .distinct()
+                .filter(key -> then.containsKey(key) || !key.endsWith(BANK_DIFFERENCE))
                 .filter(key ->
                         then.getOrDefault(key, BigDecimal.ZERO).compareTo(now.getOrDefault(key, BigDecimal.ZERO)) != 0)
                 .map(key -> new Change(

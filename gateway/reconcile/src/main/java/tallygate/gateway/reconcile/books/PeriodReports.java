@@ -97,6 +97,15 @@ public final class PeriodReports {
                 closing);
     }
 
+    /** The status of each day, without the period's figures. */
+    public List<PeriodReport.Day> days(Account account, Period period) {
+        return days(
+                account,
+                period,
+                stores.statements().files(account.source(), period),
+                stores.reports().openDiscrepancies(account.source(), period));
+    }
+
     public Payouts payouts(Account account) {
         return new Payouts(stores, account);
     }

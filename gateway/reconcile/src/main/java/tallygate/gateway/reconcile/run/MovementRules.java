@@ -14,6 +14,9 @@ import tallygate.gateway.task.TaskIds;
 
 /** The rules of the discrepancies whose reference is a movement, which need no statement to see that they are gone. */
 public final class MovementRules {
+    /** Ends the reference of a movement that two files give different orders. */
+    public static final String OF_TWO_FILES = " files";
+
     private final StatementStore ledger;
 
     private MovementRules(StatementStore ledger) {
@@ -23,11 +26,18 @@ public final class MovementRules {
     public static Map<DiscrepancyKind, DiscrepancyRule> of(StatementStore ledger) {
         var rules = new MovementRules(ledger);
         return Map.of(
-                DiscrepancyKind.CALLBACK_MISSING, rules::missing,
-                DiscrepancyKind.OUTCOME_UNKNOWN, rules::unknown,
-                DiscrepancyKind.BANK_MISS, rules::unbacked,
-                DiscrepancyKind.REFUND_MISS, rules::unbacked,
-                DiscrepancyKind.STATUS_OVER, rules::unbacked);
+                DiscrepancyKind.CALLBACK_MISSING,
+                rules::missing,
+                DiscrepancyKind.OUTCOME_UNKNOWN,
+                rules::unknown,
+                DiscrepancyKind.ORDER_CONFLICT,
+                rules::filesDisagree,
+                DiscrepancyKind.BANK_MISS,
+                rules::unbacked,
+                DiscrepancyKind.REFUND_MISS,
+                rules::unbacked,
+                DiscrepancyKind.STATUS_OVER,
+                rules::unbacked);
     }
 
     private Optional<LocalPayment> booked(DiscrepancyFinding finding) {
@@ -55,6 +65,18 @@ public final class MovementRules {
                                 && !local.evidence().isAdjustment()
                                 && TaskIds.instantOf(local.id()).isAfter(open.openedAt()))
                         .isPresent(),
+                "outcome.note.in-ledger-now");
+    }
+
+    private Verdict filesDisagree(DiscrepancyRow open) {
+        DiscrepancyFinding finding = open.finding();
+        if (!finding.reference().endsWith(OF_TWO_FILES)) {
+            return Verdict.UNKNOWN;
+        }
+        String effect = finding.reference().substring(0, finding.reference().length() - OF_TWO_FILES.length());
+        return Verdict.goneIf(
+                ledger.byEffects(finding.source(), List.of(effect)).values().stream()
+                        .anyMatch(local -> local.bizId().equals(finding.bizId())),
                 "outcome.note.in-ledger-now");
     }
 

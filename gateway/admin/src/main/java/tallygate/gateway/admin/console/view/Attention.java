@@ -17,6 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.Sentence;
 import tallygate.gateway.admin.api.AlertsApi.AlertView;
+import tallygate.gateway.admin.api.IncidentsApi;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertProblem;
@@ -60,12 +61,19 @@ public final class Attention {
 
     private final PageContext context;
     private final OverviewView now;
+    private final List<IncidentsApi.Recorded> recorded;
     private final List<Item> items = new ArrayList<>();
 
     /** The open alerts that no item stands for yet. */
     private final List<AlertView> unlisted;
 
     public Attention(PageContext context, OverviewView now) {
+        this(context, now, List.of());
+    }
+
+    /** @param recorded says who was told of the open incidents */
+    public Attention(PageContext context, OverviewView now, List<IncidentsApi.Recorded> recorded) {
+        this.recorded = recorded;
         this.context = context;
         this.now = now;
         this.unlisted = new ArrayList<>(now.alerts());
@@ -141,7 +149,13 @@ public final class Attention {
                         .limit(EVIDENCE_MAX)
                         .map(alert -> view(alert, incident))
                         .toList(),
-                causeOf(context, incident)));
+                causeOf(context, incident)
+                        + recorded.stream()
+                                .filter(one -> one.until().isEmpty()
+                                        && one.incident().worst().key().equals(incident.key()))
+                                .findFirst()
+                                .map(one -> " · " + EndedIncident.whoWasTold(context, one.incident()))
+                                .orElse("")));
     }
 
     static String causeOf(PageContext context, Incident incident) {

@@ -6,10 +6,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tallygate.gateway.admin.api.IncidentsApi;
+import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Incident;
 import tallygate.gateway.alert.IncidentWording;
@@ -46,16 +46,7 @@ public record EndedIncident(
                         context.time(until),
                         context.span(Duration.between(worst.since(), until).abs())));
         lines.add(Attention.causeOf(context, worst));
-        String channels = incident.sentAt().entrySet().stream()
-                .collect(Collectors.groupingBy(
-                        sent -> sent.getValue().truncatedTo(ChronoUnit.MINUTES),
-                        TreeMap::new,
-                        Collectors.mapping(Map.Entry::getKey, Collectors.joining(", "))))
-                .entrySet()
-                .stream()
-                .map(sent -> context.text("incident.channel", sent.getValue(), context.minute(sent.getKey())))
-                .collect(Collectors.joining("; "));
-        lines.add(channels.isEmpty() ? context.text("incident.not-sent") : context.text("incident.sent", channels));
+        lines.add(whoWasTold(context, incident));
         return new EndedIncident(
                 anchorOf(incident),
                 incident.endedAt().isEmpty(),
@@ -66,5 +57,23 @@ public record EndedIncident(
                         worst.lead().kind(),
                         worst.lead().subject(),
                         worst.lead().facts()));
+    }
+
+    static String whoWasTold(PageContext context, TrackedIncident incident) {
+        boolean isCritical = incident.worst().severity() == Alert.Severity.CRITICAL;
+        String channels = incident.sentAt().entrySet().stream()
+                .collect(Collectors.groupingBy(
+                        sent -> sent.getValue().truncatedTo(ChronoUnit.MINUTES),
+                        TreeMap::new,
+                        Collectors.mapping(
+                                sent -> isCritical && incident.lacksCritical(sent.getKey())
+                                        ? context.text("incident.only-warning", sent.getKey())
+                                        : sent.getKey(),
+                                Collectors.joining(", "))))
+                .entrySet()
+                .stream()
+                .map(sent -> context.text("incident.channel", sent.getValue(), context.minute(sent.getKey())))
+                .collect(Collectors.joining("; "));
+        return channels.isEmpty() ? context.text("incident.not-sent") : context.text("incident.sent", channels);
     }
 }

@@ -70,7 +70,8 @@ public final class HistoryView {
         }
         if (history.subject().hasDeliveries()) {
             measures.add(deliveries());
-            measures.add(times("history.response-time", RouteCounts::responseTimes, this::receivedIn));
+            measures.add(times(
+                    "history.response-time", RouteCounts::responseTimes, hour -> deliveredIn(history.subject(), hour)));
             measures.add(times("history.delay", RouteCounts::delays, hour -> deliveredIn(history.subject(), hour)));
         }
     }
@@ -176,20 +177,20 @@ public final class HistoryView {
     }
 
     private String receivedIn(Interval interval) {
-        return deliveryList(history.subject(), interval.from(), interval.until());
+        return deliveryList(history.subject()) + "from=" + interval.from() + "&to=" + interval.until();
     }
 
     private static String deliveredIn(Subject subject, Interval interval) {
-        return deliveryList(subject, interval.earliestArrival(), interval.until());
+        return deliveryList(subject) + "attempted=" + interval.from() + "/" + interval.until();
     }
 
-    private static String deliveryList(Subject subject, Instant from, Instant until) {
+    private static String deliveryList(Subject subject) {
         String filter = switch (subject) {
             case Subject.All _ -> "";
             case Subject.Route route -> "route=" + LocalUrls.encode(route.name()) + "&";
             case Subject.Endpoint endpoint -> "endpoint=" + LocalUrls.encode(endpoint.name()) + "&";
         };
-        return "/tasks?" + filter + "from=" + from + "&to=" + until;
+        return "/tasks?" + filter;
     }
 
     /** Names the day once if that is enough, as in 11-30 02:00–04:00. */
@@ -275,7 +276,9 @@ public final class HistoryView {
                 .filter(interval -> !interval.isEmpty())
                 .map(interval -> new Line(
                         span(interval.from(), interval.until()),
-                        deliveredIn(history.subject(), interval),
+                        history.subject().hasDeliveries()
+                                ? deliveredIn(history.subject(), interval)
+                                : receivedIn(interval),
                         measures.stream()
                                 .flatMap(measure -> measure.series().stream())
                                 .map(series -> series.text().apply(interval))

@@ -27,10 +27,13 @@ public record TaskList(String headline, Filters filters, ConfigSummary config, F
     /** The codes of the time range filter. */
     public static final List<String> RANGES = List.of("15m", "1h", "24h", "7d", "30d");
 
-    /** One for each tab; the first stands for all. */
+    /** The first stands for all. */
     public static final List<String> STATUSES = Stream.concat(
                     Stream.of(""), Stream.of(TaskState.values()).map(state -> TaskView.statusCode(state.word())))
             .toList();
+
+    private static final List<String> TABS =
+            List.of("", "pending", "held", "failed", TaskView.statusCode(TaskState.DELIVERED.word()));
 
     /** The filters that the list folds away. */
     private static final List<String> ADVANCED =
@@ -44,7 +47,7 @@ public record TaskList(String headline, Filters filters, ConfigSummary config, F
          */
         public static Filters of(Function<String, Optional<String>> fields, PageContext context) {
             Map<String, String> named = new LinkedHashMap<>();
-            Stream.concat(Stream.of("q", "status", "route", "range"), ADVANCED.stream())
+            Stream.concat(Stream.of("q", "status", "route", "range", "attempted"), ADVANCED.stream())
                     .forEach(name -> fields.apply(name)
                             .map(String::strip)
                             .filter(value -> !value.isEmpty())
@@ -57,6 +60,12 @@ public record TaskList(String headline, Filters filters, ConfigSummary config, F
                     || named.containsKey("to")
                     || !RANGES.contains(named.getOrDefault("range", ""))) {
                 named.remove("range");
+            }
+            // No filter is shown that does not apply.
+            if (named.containsKey("q")) {
+                named.keySet().retainAll(List.of("q"));
+            } else if (named.containsKey("attempted")) {
+                named.keySet().retainAll(List.of("attempted", "route", "endpoint"));
             }
             return new Filters(named);
         }
@@ -82,6 +91,13 @@ public record TaskList(String headline, Filters filters, ConfigSummary config, F
         }
 
         public TaskSearch.Span span(PageContext context) {
+            if (named.containsKey("attempted")) {
+                List<String> ends = List.of(get("attempted").split("/", 2));
+                return new TaskSearch.Span(
+                        Optional.of(ReceivedRange.from(ends.getFirst(), context.zone())),
+                        Optional.of(ReceivedRange.to(ends.getLast(), context.zone())),
+                        true);
+            }
             return named.containsKey("range")
                     ? ReceivedRange.within(get("range"), context.now())
                     : ReceivedRange.between(
@@ -108,6 +124,10 @@ public record TaskList(String headline, Filters filters, ConfigSummary config, F
             return with("replay", isReplay ? "true" : "").address("/tasks");
         }
 
+        public boolean mayReplay() {
+            return get("q").isEmpty() && get("attempted").isEmpty();
+        }
+
         public boolean hasAdvanced() {
             return ADVANCED.stream().anyMatch(named::containsKey);
         }
@@ -130,6 +150,13 @@ public record TaskList(String headline, Filters filters, ConfigSummary config, F
         return Stream.concat(configured, filters.find(name).stream())
                 .distinct()
                 .sorted()
+                .toList();
+    }
+
+    /** The usual states, and the chosen one. */
+    public List<String> tabs() {
+        return STATUSES.stream()
+                .filter(status -> TABS.contains(status) || status.equals(filters.get("status")))
                 .toList();
     }
 

@@ -115,17 +115,17 @@ class HistoryViewTest {
                         new HistoryView.Note(
                                 "11-30 01:00–02:00",
                                 "Route mail was failing. Failed attempts: 9. Delivered: 1.",
-                                "/tasks?route=mail&from=2026-11-29T17:00:00Z&to=2026-11-29T18:00:00Z"),
+                                "/tasks?route=mail&attempted=2026-11-29T17:00:00Z/2026-11-29T18:00:00Z"),
                         new HistoryView.Note(
                                 "11-30 02:00–04:00",
                                 "Route orders was slow: 30 of 34 deliveries took over a minute, and none over 10 min."
                                         + " Failed attempts: 52.",
-                                "/tasks?route=orders&from=2026-11-29T17:50:00Z&to=2026-11-29T20:00:00Z"),
+                                "/tasks?route=orders&attempted=2026-11-29T18:00:00Z/2026-11-29T20:00:00Z"),
                         new HistoryView.Note(
                                 "11-30 05:00–06:00",
                                 "Route orders was slow: 1 of 1 delivery took over a minute, and none over 10 min."
                                         + " Failed attempts: 0.",
-                                "/tasks?route=orders&from=2026-11-29T20:50:00Z&to=2026-11-29T22:00:00Z"));
+                                "/tasks?route=orders&attempted=2026-11-29T21:00:00Z/2026-11-29T22:00:00Z"));
     }
 
     @Test
