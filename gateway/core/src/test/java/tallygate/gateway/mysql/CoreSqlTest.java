@@ -23,7 +23,7 @@ class CoreSqlTest {
         alert_open alert_teller async_task async_task_view audit_head audit_log balance_probe batch_request
         callback_conflict callback_copy duty endpoint_hour handler_pause history_writer incident lane live_account
         missed_webhook node node_run payload_key public_url
-        rejected_callback rejected_tally result_key route_hour tallygate_migration tallygate_schema task_attempt task_probe
+        rejected_callback rejected_tally result_key route_hour shop_reason tallygate_migration tallygate_schema task_attempt task_probe
         """.split("\\s+"));
 
     private static final Set<String> CORE_CODES =

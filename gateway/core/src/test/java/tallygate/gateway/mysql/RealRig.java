@@ -27,6 +27,7 @@ public class RealRig implements StoreRig, AutoCloseable {
             "hand_question",
             "payment_log",
             "payment_check",
+            "discrepancy_order",
             "task_probe",
             "callback_conflict",
             "task_attempt",

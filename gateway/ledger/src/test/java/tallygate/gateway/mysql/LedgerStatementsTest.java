@@ -6,6 +6,7 @@ class LedgerStatementsTest extends StatementsContract {
     LedgerStatementsTest() {
         super(
                 LedgerStores.class,
+                "DiscrepancySql.CONCERNED",
                 "DiscrepancySql.SELECT",
                 "EntryRows.COLUMNS",
                 "EntryRows.SELECT",

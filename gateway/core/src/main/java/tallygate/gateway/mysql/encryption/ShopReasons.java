@@ -21,15 +21,16 @@ public final class ShopReasons {
     public static final ContentColumn CONTENT = ContentColumn.of(
             "shop_reason", "reason", List.of("digest", "task_id", "saga_row"), row -> aad(row.getLong("digest")));
 
-    private static final String INSERT = """
+    /** Takes the rest of a SELECT that gives the owner's {@code task_id} and {@code saga_row}, and has one parameter. */
+    public static final String INSERT = """
         INSERT INTO shop_reason (digest, reason, payload_key, task_id, saga_row)
         SELECT ?, ?, ?, %s
             ON DUPLICATE KEY UPDATE digest = digest
         """;
+
     private static final String OF_TASK =
             INSERT.formatted("id, 0 FROM async_task WHERE id = ? AND payload IS NOT NULL");
-    private static final String OF_SAGA = INSERT.formatted(
-            "0, id FROM saga_instance WHERE saga_id = ? AND status NOT IN ({saga.completed}, {saga.compensated})");
+
     private static final String FIND = "SELECT digest, reason, payload_key FROM shop_reason WHERE digest = ? LIMIT 1";
 
     private final Transactor database;
@@ -45,13 +46,12 @@ public final class ShopReasons {
         return encrypt(OF_TASK, task, error);
     }
 
-    /** @return the error as it may be stored and logged */
-    public Sentence encryptForSaga(String sagaId, Sentence error) {
-        return encrypt(OF_SAGA, sagaId, error);
-    }
-
-    /** Never fails, since the outcome that the error belongs to matters more than its words. */
-    private Sentence encrypt(String insert, Object owner, Sentence error) {
+    /**
+     * Never fails, since the outcome that the error belongs to matters more than its words.
+     *
+     * @param insert made from {@link #INSERT}
+     */
+    public Sentence encrypt(String insert, Object owner, Sentence error) {
         if (!cipher.isEnabled()) {
             return error;
         }

@@ -27,6 +27,8 @@ import tallygate.gateway.task.Lease;
 
 /** Leases sagas and stores step results. {@link SagaCommitter} writes starts and transitions. */
 public final class MySqlSagaStore implements SagaStore {
+    private static final String STORE_REASON = ShopReasons.INSERT.formatted(
+            "0, id FROM saga_instance WHERE saga_id = ? AND status NOT IN ({saga.completed}, {saga.compensated})");
     private static final List<SagaStatus> CLAIMABLE =
             List.of(SagaStatus.COMPENSATING, SagaStatus.RUNNING, SagaStatus.CREATED);
 
@@ -124,13 +126,14 @@ public final class MySqlSagaStore implements SagaStore {
 
     @Override
     public Sentence encryptReason(SagaId saga, Sentence error) {
-        return new ShopReasons(transactor, cipher).encryptForSaga(saga.value(), error);
+        return new ShopReasons(transactor, cipher).encrypt(STORE_REASON, saga.value(), error);
     }
 
     @Override
     public DeliveryResult deliver(String requestId, int sequence, Reply reported) {
         String saga = requestId.split(":", -1)[0];
-        Reply result = reported.mapError(error -> new ShopReasons(transactor, cipher).encryptForSaga(saga, error));
+        Reply result =
+                reported.mapError(error -> new ShopReasons(transactor, cipher).encrypt(STORE_REASON, saga, error));
         return transactor.transaction(
                 "store step result",
                 session -> SagaResult.store(session, cipher, requestId, sequence, result, discrepancies));
