@@ -57,7 +57,10 @@ class ApprovalMatrixTest {
         RewrapKeys        | it changes only the payload keys
         SettleSaga        | any move of its saga outdates it
         StartJob          | each retry checks its task when its turn comes
+        TakeBack          | it names the version of its task, and checks the later corrections when it runs; see AnswerFlowTest
         """;
+
+    private static final String OUTDATED = "Not executed: the object changed after the request.";
 
     @TempDir
     private Path folder;
@@ -126,13 +129,15 @@ class ApprovalMatrixTest {
         try (var opened = new ReportingShop(folder, List.of(wechat), "route: orders", "")) {
             gateway = opened.gateway;
             approver = new Console(gateway, "second", Role.ADMIN);
+            approver.signIn();
             long came = adjust(new Cell("CAME", "paid-booked", "", ""), "paid", "");
             long mistaken = adjust(new Cell("MISTAKEN", "paid-booked", "", ""), "paid", "");
             wechat.pay("CAME", 5000);
             wechat.notifyPayment("CAME");
             gateway.advance(ofSeconds(5));
 
-            List.of(came, mistaken).forEach(request -> approver.press("/approvals/" + request, "Decline", "note=no"));
+            assertThat(approver.get("/approvals/" + came).body()).contains(OUTDATED);
+            approver.press("/approvals/" + mistaken, "Decline", "note=no");
 
             assertThat(opened.discrepancies()).containsExactly("booked-by-hand CAME", "booked-by-hand MISTAKEN");
             assertThat(approver.get("/discrepancies/" + gateway.number("SELECT MIN(id) FROM discrepancy"))
@@ -153,10 +158,10 @@ class ApprovalMatrixTest {
             alipay.notifyPayment("ORDER-1");
             gateway.advance(ofSeconds(5));
 
-            String page = approver.press("/approvals/" + request, "Approve and execute", "");
-            gateway.advance(ofSeconds(5));
-
-            assertThat(approver.get(page).body()).contains("Nothing was done").doesNotContain("Approved and executed");
+            approver.signIn();
+            assertThat(approver.get("/approvals/" + request).body())
+                    .contains(OUTDATED)
+                    .doesNotContain("Approve and execute");
             assertThat(opened.booked()).isEqualTo(Map.of("ORDER-1", 5000L));
         }
     }
@@ -242,7 +247,9 @@ class ApprovalMatrixTest {
 
     private void approve(long request) {
         gateway.clock().pass(Duration.ofMillis(500));
-        approver.press("/approvals/" + request, "Approve and execute", "");
+        if (!approver.get("/approvals/" + request).body().contains(OUTDATED)) {
+            approver.press("/approvals/" + request, "Approve and execute", "");
+        }
     }
 
     /** The bill has a lost payment, or else a refund whose webhook is lost. */

@@ -3,6 +3,7 @@ package tallygate.gateway.reconcile.run;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
@@ -45,9 +46,18 @@ public final class MovementRules {
                 .findFirst();
     }
 
-    /** Another amount, or an adjustment, is for the next reconciliation to judge. */
+    private static boolean hasPart(Sentence text, Sentence part) {
+        return text.equals(part) || text.arguments().stream().anyMatch(argument -> hasPart(argument, part));
+    }
+
+    /** Another amount, or an adjustment, is for the next reconciliation to judge. What a query has found, such as a missing refund, is for the next query. */
     private Verdict missing(DiscrepancyRow open) {
         DiscrepancyFinding finding = open.finding();
+        if (!finding.statement().startsWith(Findings.OF_STATEMENT)
+                || hasPart(
+                        finding.sentence(), RecoveryPolicy.refusal("refunded").orElseThrow())) {
+            return Verdict.UNKNOWN;
+        }
         return Verdict.goneIf(
                 booked(finding)
                         .filter(local -> !local.isVoided()
