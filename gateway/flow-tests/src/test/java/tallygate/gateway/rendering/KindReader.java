@@ -148,11 +148,7 @@ final class KindReader implements AutoCloseable {
     /** Opens the finding afresh, sees it on each of its orders, gives the answer that closes it, and finds it again. */
     void accept(DiscrepancyFinding raised) {
         var finding = DiscrepancyFinding.of(
-                        raised.kind(),
-                        raised.source(),
-                        "again-" + ++readers + ":" + raised.reference(),
-                        raised.statement(),
-                        raised.sentence())
+                        raised.kind(), "again-" + ++readers, raised.reference(), raised.statement(), raised.sentence())
                 .about(raised.task(), raised.bizId())
                 .withAmounts(raised.oursMinor(), raised.theirsMinor(), raised.currency())
                 .alsoAbout(raised.otherOrders().stream());
@@ -167,9 +163,7 @@ final class KindReader implements AutoCloseable {
         for (String order : orders) {
             assertThat(page("/order?orderId=" + order)).contains(path + "\"");
             assertThat(page("/discrepancies?order=" + order)).contains(path + "\"");
-            assertThat(api("/api/v1/order?orderId=" + order))
-                    .contains(
-                            finding.reference().substring(0, finding.reference().indexOf(':')));
+            assertThat(api("/api/v1/order?orderId=" + order)).contains("\"" + finding.source() + "\"");
         }
 
         assertThat(page(path)).contains(path + "/resolve").doesNotContain(">Resolve<");

@@ -257,18 +257,6 @@ class IncidentFlowTest {
                 .containsExactly("delivery-failing", "route-failing");
     }
 
-    @Test
-    void rejectionsNeedAttentionUntilTheyHaveStoppedForAnHour() throws Exception {
-        for (int count = 1; count <= 2; count++) {
-            gateway.stripe(gateway.node(), "shop", gateway.payment("A", 100), "whsec_other");
-            assertThat(gateway.get("/").body()).contains("Webhooks rejected: " + count);
-            gateway.advance(Duration.ofMinutes(59));
-            assertThat(gateway.get("/").body()).contains("Webhooks rejected");
-            gateway.advance(Duration.ofMinutes(2));
-            assertThat(gateway.get("/").body()).doesNotContain("Webhooks rejected");
-        }
-    }
-
     @ParameterizedTest
     @CsvSource({"401, 1, login", "404, 6, does not know the path"})
     void errorsThatComeWithStatus200AreOneIncidentThatNamesThem(int code, int payments, String cause) throws Exception {

@@ -17,6 +17,7 @@ import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Fact.Admission;
+import tallygate.gateway.ledger.Report;
 import tallygate.gateway.payment.Payment.Member;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskState;
@@ -209,7 +210,7 @@ public final class ShopComparison {
                 .filter(movement::includes)
                 .flatMap(fact -> Stream.ofNullable(told.get(fact.eventId())))
                 .toList();
-        if (wasTypedAfterWebhook(movement)) {
+        if (wasTypedAfterCapture(movement)) {
             return true;
         }
         boolean isOnlyByHand = events.contains(Told.HAS_BY_HAND) && !events.contains(Told.NEVER_GETS);
@@ -219,16 +220,20 @@ public final class ShopComparison {
                 .anyMatch(shown -> !shown.equals(wanted) || (isMoved && !shown.isEmpty()));
     }
 
-    /** The shop may then have the money twice, as when it had a capture that the ledger could not book yet. */
-    private boolean wasTypedAfterWebhook(ShopMovement movement) {
+    /** The ledger cannot book a capture before its payment. If that is then typed into a shop which has had the capture, it is there twice. */
+    private boolean wasTypedAfterCapture(ShopMovement movement) {
         return members()
                 .sorted(Comparator.comparing(Member::task))
                 .filter(member -> payment.factOf(member.task().value())
                         .filter(movement::includes)
                         .isPresent())
-                .map(member -> told.get(member.eventId()))
-                .dropWhile(one -> one != Told.HAS)
-                .anyMatch(one -> one == Told.HAS_BY_HAND);
+                .dropWhile(member -> member.decision() != DeliveryDecision.NONE
+                        || !told.containsKey(member.eventId())
+                        || payment.factOf(member.task().value())
+                                .flatMap(Fact::report)
+                                .filter(report -> report.basis() == Report.Basis.CORRECTS_PAYMENT)
+                                .isEmpty())
+                .anyMatch(member -> told.get(member.eventId()) == Told.HAS_BY_HAND);
     }
 
     /** By currency, without those that add up to nothing. */

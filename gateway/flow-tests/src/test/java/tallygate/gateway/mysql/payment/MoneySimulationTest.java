@@ -248,6 +248,7 @@ class MoneySimulationTest {
         the advice is longer than 1,000 characters | CHECKOUT | PLUGIN | false | SEND_UNBOOKED 225790, SEND_UNBOOKED 293541, FORGE, SEND 944741, REBUILD 1014432, ASSIGN 327832
         a payment is typed into a shop that has its capture | PARTIAL_CAPTURE | BESIDE_PLUGIN | true | SEND 766747, DELIVER_ALL, MISTYPE 948798
         a moved capture gives way to its payment before an upgrade | PARTIAL_CAPTURE | PLUGIN | false | SEND 416051, SEND_UNBOOKED 50255, ASSIGN 472110, BOOK_DUE, SEND 327937, UPGRADE
+        a ticket is typed into a shop that has the capture | PARTIAL_CAPTURE | BESIDE_PLUGIN | true | SEND 138487, DELIVER_ALL, MISTYPE 730090
         earlier totals are being forwarded when the provider names its order | RUNNING_TOTALS | BESIDE_PLUGIN | true | SEND_UNBOOKED 230798, ASSIGN 433600, BOOK_QUEUE 1, BOOK_DUE, SEND_UNBOOKED 566785, SEND 117678, SEND 1041578, FOLLOW_ADVICE
         a shop is corrected while a batch with the voided event is on its way | SUBSCRIPTION | PLUGIN | true | SEND_BATCH 129370, VOID 682000, CLAIM 532965, BOOK_DUE, FOLLOW_ADVICE
         an additional route releases an event of a payment that two accounts share | RUNNING_TOTALS | HTTP | true | SEND_HELD 937531, SEND_ELSEWHERE 251519, RELEASE 427420, DELIVER_ALL
