@@ -494,7 +494,7 @@ public final class AdminModule {
         routes.addAll(new UploadPages(views, statements, stores.reconcile().statements()).routes());
 
         // Endpoints and their keys
-        routes.addAll(new RejectedApi(keyService, stores.admin()).routes());
+        routes.addAll(new RejectedApi(keyService, stores.admin(), stores.rejectedPayments()).routes());
         routes.addAll(new KeysApi(keyService, candidateKeys, stores.revocations()).routes());
         routes.addAll(new RejectedPages(views, keyService, stores.rejectedPayments()).routes());
         routes.addAll(new EndpointsApi(endpoints).routes());

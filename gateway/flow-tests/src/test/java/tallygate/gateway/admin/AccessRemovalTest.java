@@ -300,7 +300,8 @@ class AccessRemovalTest {
     void aSingleSignOnUserIsOfferedNoPasswordReset() throws IOException {
         signIn(true);
 
-        assertThat(body(boss.get("/users"))).contains("/users/boss/reset").doesNotContain("/users/lin/reset");
+        rig.signIn("paul", Role.VIEWER);
+        assertThat(body(boss.get("/users"))).contains("/users/paul/reset").doesNotContain("/users/lin/reset");
     }
 
     /** The request was authenticated, and then waited for the disabling's lock. */

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.identity.Role;
@@ -159,7 +161,11 @@ class ApprovalsTest {
 
     @Test
     void financeDecidesItsOwnKindOfRequestAndNoOther() {
-        var delivery = new OperatorAction.DeliverMissing(404, 100, Sentence.verbatim("Deliver."));
+        var missing = DiscrepancyFinding.of("callback-missing", "stripe-eu", "paid:pi_1", "statement of 2026-11-30", "")
+                .withTheirs(OptionalLong.of(100), "EUR");
+        long id = rig.stores().discrepancies().open(missing).id();
+        rig.change("UPDATE discrepancy SET delivery = 1, bill_day = '2026-11-30' WHERE id = ?", id);
+        var delivery = new OperatorAction.DeliverMissing(id, 100, Sentence.verbatim("Deliver."));
         long withdrawn = approvals.request(delivery, new Actor("fay", "test"), "missing");
         long approved = approvals.request(delivery, new Actor("fred", "test"), "missing");
         long edit = approvals.request(new EditPayload(rig.failed("evt-1", "422"), MENDED), LIN, "a");
@@ -174,8 +180,8 @@ class ApprovalsTest {
                 .isEqualTo(403);
         assertThat(approvals.list(3))
                 .extracting(Approval::state)
-                .as("newest first; the discrepancy no longer exists")
-                .containsExactly(Approval.State.OPEN, Approval.State.OVERTAKEN, Approval.State.REFUSED);
+                .as("newest first")
+                .containsExactly(Approval.State.OPEN, Approval.State.DONE, Approval.State.REFUSED);
     }
 
     @Test

@@ -63,6 +63,8 @@ class ConsoleApiParityTest {
             Map.entry("GET /tasks/{}/edit", List.of("GET /api/v1/tasks/{}/payload")),
             Map.entry("POST /tasks/{}/edit", List.of("POST /api/v1/tasks/{}/content")),
             Map.entry("GET /approvals/{}/content", List.of("GET /api/v1/approvals/{}")),
+            Map.entry("GET /ledger/adjust", List.of("POST /api/v1/ledger/adjust")),
+            Map.entry("POST /ledger/adjust/preview", List.of("POST /api/v1/ledger/adjust")),
             Map.entry("GET /nodes", List.of("GET /api/v1/lanes")),
             Map.entry("GET /api", List.of("GET /api/v1/openapi.json")),
             Map.entry("POST /failed/{}/plan", List.of("POST /api/v1/jobs")),

@@ -97,7 +97,7 @@ class DiscrepanciesApiTest {
         String at = "/discrepancies/" + opened();
         Browser fay = rig.signIn("fay", Role.FINANCE);
         fay.post(at + "/resolve", Map.of("version", "0", "reason", "refunded"));
-        assertThat(body(fay.get(at))).contains("Reopen").doesNotContain(at + "/take");
+        assertThat(body(fay.get(at))).contains("Take the answer back").doesNotContain(at + "/take");
         assertThat(location(fay.post(at + "/reopen", Map.of("version", "1", "reason", "it was not"))))
                 .isEqualTo(at);
         assertThat(body(fay.get(at))).contains(at + "/take").doesNotContain("Reopen");

@@ -375,6 +375,16 @@ class AnswerFlowTest {
                 "/rejected/" + gateway.number("SELECT id FROM rejected_callback WHERE order_id = 'B'"),
                 "This is no real payment");
         assertThat(console.get("/").body()).contains("still missing: 1");
+        assertThat(gateway.get("/api/v1/rejected/payments").body())
+                .contains("\"orderId\":\"C\"")
+                .doesNotContain("\"B\"");
+        assertThat(gateway.post(
+                                "/api/v1/rejected/"
+                                        + gateway.number("SELECT id FROM rejected_callback WHERE order_id = 'B'")
+                                        + "/dismiss",
+                                "{\"reason\":\"again\"}")
+                        .status())
+                .isEqualTo(409);
         gateway.skip(Duration.ofDays(40));
         console.signIn();
         assertThat(console.get("/").body()).doesNotContain("still missing");

@@ -235,6 +235,7 @@ class OrderConsoleFlowTest {
         shop.refund("A", "re_1", 700);
         String page = "/discrepancies/" + gateway.number("SELECT id FROM discrepancy WHERE status = 0");
         Browser.Form another = operator.form(page, "Another movement");
+        Browser.Form secondTab = operator.form(page, "Another movement");
         Browser.Form release = operator.form("/order?orderId=A", "Release");
         assertThat(operator.press(another)).contains("is released");
         assertThat(gateway.get("/order?orderId=A").body()).contains("not booked yet");
@@ -242,7 +243,10 @@ class OrderConsoleFlowTest {
         List<String> next = shop.open("booked-by-hand");
         assertThat(next).hasSize(1);
 
-        assertThat(operator.press(another)).startsWith(page).contains("answered or replaced");
+        assertThat(operator.press(another))
+                .as("the result of its first sending")
+                .contains("is released");
+        assertThat(operator.press(secondTab)).startsWith(page).contains("answered or replaced");
         assertThat(operator.press(release)).contains("answered or replaced");
         gateway.advance(Duration.ofSeconds(5));
         assertThat(shop.open("booked-by-hand")).isEqualTo(next);
@@ -308,11 +312,11 @@ class OrderConsoleFlowTest {
     }
 
     @Test
-    void aRejectionNeedsAttentionUntilAValidWebhookFollows() throws Exception {
+    void aRejectedPaymentNeedsAttentionUntilAnotherWebhookBringsIt() throws Exception {
         shop.checkout("A", 4500);
         gateway.stripe(gateway.node(), "shop", gateway.payment("B", 100), "whsec_other");
-        assertThat(gateway.get("/").body()).contains("Webhooks rejected: 1");
+        assertThat(gateway.advance(Duration.ofSeconds(20)).get("/").body()).contains("still missing: 1");
         shop.intent("B", 100);
-        assertThat(gateway.runUntilIdle().get("/").body()).doesNotContain("Webhooks rejected");
+        assertThat(gateway.runUntilIdle().get("/").body()).doesNotContain("still missing");
     }
 }

@@ -14,7 +14,7 @@ import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.identity.Permission;
-import tallygate.gateway.mysql.ingest.RejectedPayments;
+import tallygate.gateway.ingest.RejectedPayments;
 import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentList;
 import tallygate.gateway.order.PaymentSummary;

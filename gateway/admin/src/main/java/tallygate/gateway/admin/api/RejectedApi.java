@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import tallygate.callback.Sentence;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
@@ -17,6 +18,7 @@ import tallygate.gateway.admin.web.Page;
 import tallygate.gateway.admin.web.Parameter;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.ingest.RejectedPayments;
 import tallygate.gateway.ingest.ReverificationResult;
 import tallygate.gateway.ingest.keys.KeyService;
 import tallygate.gateway.json.PlainJson;
@@ -34,8 +36,10 @@ public final class RejectedApi {
 
     private final KeyService keyService;
     private final AdminStore auditLog;
+    private final RejectedPayments payments;
 
-    public RejectedApi(KeyService keyService, AdminStore auditLog) {
+    public RejectedApi(KeyService keyService, AdminStore auditLog, RejectedPayments payments) {
+        this.payments = payments;
         this.auditLog = auditLog;
         this.keyService = keyService;
     }
@@ -135,8 +139,17 @@ public final class RejectedApi {
      */
     public record VerifiedAll(int verified, int taken, long beyondLimit, long notKept, List<VerifiedView> results) {}
 
+    /** A movement as its rejected webhooks state it, unverified. */
+    public record MissingPayment(
+            String id, Instant arrivedAt, String endpoint, String orderId, OptionalLong deltaMinor, String currency) {}
+
     public List<AdminRoute> routes() {
         return List.of(
+                AdminRoute.get("/api/v1/rejected/payments", Permission.READ, "rejected.payments", this::missing)
+                        .pages(MissingPayment.class, Parameter.AFTER_ID),
+                AdminRoute.post("/api/v1/rejected/{id}/dismiss", Permission.OPERATE, "rejected.dismiss", this::dismiss)
+                        .body(TasksApi.Why.class)
+                        .responseType(RejectedView.class),
                 AdminRoute.get("/api/v1/rejected", Permission.READ, "rejected.list", this::list)
                         .query(TasksApi.ENDPOINT)
                         .pages(RejectedView.class, Parameter.AFTER_ID),
@@ -157,6 +170,34 @@ public final class RejectedApi {
                         .map(RejectedView::of)
                         .toList();
         return AdminResponse.ok(Page.of(found, limit, RejectedView::id));
+    }
+
+    private AdminResponse missing(AdminRequest call) {
+        long before = call.beforeId();
+        List<MissingPayment> found = payments.missing().stream()
+                .filter(one -> one.request() < before)
+                .map(one -> new MissingPayment(
+                        Long.toString(one.request()),
+                        one.firstAt(),
+                        one.endpoint(),
+                        one.order(),
+                        one.deltaMinor(),
+                        one.currency()))
+                .toList();
+        return AdminResponse.ok(Page.of(found, call.limit(), MissingPayment::id));
+    }
+
+    private AdminResponse dismiss(AdminRequest call) {
+        long id = call.id("id");
+        String reason = TasksApi.reason(call);
+        RejectedRequest stored = keyService
+                .rejected()
+                .find(id)
+                .orElseThrow(() -> ProblemException.notFound("error.no-rejected-webhook", id));
+        if (!payments.dismiss(id, false, call.actor(), reason)) {
+            throw ProblemException.conflict("rejected.not-listed");
+        }
+        return AdminResponse.ok(RejectedView.of(stored));
     }
 
     private AdminResponse explain(AdminRequest call) {

@@ -123,7 +123,7 @@ public final class AdjustmentPages {
     private static Listing page(PageContext context, String order, List<Row> rows) {
         var page = new Listing(context, context.text("adjust.title"), context.text("adjust.lead"), rows);
         return order.isEmpty()
-                ? page.parent(context.text("menu.payments"), "/payments")
+                ? page.parent(context.text("ledger.payments"), "/payments")
                 : page.parent(PaymentWording.orderName(context, order), PaymentWording.address(order));
     }
 

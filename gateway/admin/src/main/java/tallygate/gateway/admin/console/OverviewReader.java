@@ -13,7 +13,7 @@ import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.alert.RecentDeliveries;
 import tallygate.gateway.identity.TokenStore;
 import tallygate.gateway.ingest.EndpointService;
-import tallygate.gateway.mysql.ingest.RejectedPayments;
+import tallygate.gateway.ingest.RejectedPayments;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.publicurl.UrlStatus;
 import tallygate.gateway.runtime.RuntimeContext;

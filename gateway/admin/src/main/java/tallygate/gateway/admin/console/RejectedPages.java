@@ -25,10 +25,10 @@ import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.admin.web.Notice;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.ingest.RejectedPayments;
 import tallygate.gateway.ingest.ReverificationResult;
 import tallygate.gateway.ingest.keys.KeyService;
 import tallygate.gateway.json.PlainJson;
-import tallygate.gateway.mysql.ingest.RejectedPayments;
 import tallygate.gateway.task.intake.RejectedRequest;
 
 /** Lists, diagnoses and re-verifies rejected webhooks. */

@@ -13,6 +13,7 @@ import tallygate.gateway.alert.AlertLedger;
 import tallygate.gateway.alert.TrackedIncident;
 import tallygate.gateway.audit.AuditChainStore;
 import tallygate.gateway.history.HistoryStore;
+import tallygate.gateway.ingest.RejectedPayments;
 import tallygate.gateway.mysql.audit.MySqlAuditChainStore;
 import tallygate.gateway.mysql.encryption.AttemptResponses;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
@@ -27,9 +28,9 @@ import tallygate.gateway.mysql.ingest.MySqlDuplicateStore;
 import tallygate.gateway.mysql.ingest.MySqlIntakeStore;
 import tallygate.gateway.mysql.ingest.MySqlMissedWebhookStore;
 import tallygate.gateway.mysql.ingest.MySqlPublicUrlStore;
+import tallygate.gateway.mysql.ingest.MySqlRejectedPayments;
 import tallygate.gateway.mysql.ingest.MySqlRejectedStore;
 import tallygate.gateway.mysql.ingest.MySqlWebhookHistory;
-import tallygate.gateway.mysql.ingest.RejectedPayments;
 import tallygate.gateway.mysql.jdbc.ConnectionFactory;
 import tallygate.gateway.mysql.jdbc.ConnectionPool;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
@@ -206,7 +207,7 @@ public class CoreStores implements AutoCloseable {
     }
 
     public RejectedPayments rejectedPayments() {
-        return new RejectedPayments(pool, rejected());
+        return new MySqlRejectedPayments(pool, rejected());
     }
 
     public ShopReasons reasons() {

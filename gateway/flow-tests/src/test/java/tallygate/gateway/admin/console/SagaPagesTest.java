@@ -104,7 +104,7 @@ class SagaPagesTest {
         assertThat(press(sagaPage("A"), "Retry now")).contains("Another attempt is queued");
         assertThat(ofOrder("A", "/sagas/0/status")).isEqualTo("compensated");
         assertThat(operator.press(outdated)).isNotEmpty().doesNotContain("Another attempt is queued");
-        assertThat(press(sagaPage("B"), "Skip coupon")).contains("The request is skipped");
+        assertThat(press(sagaPage("B"), "Skip the undoing of coupon")).contains("The request is skipped");
         assertThat(press("/dead-letters", "Retry these 3")).contains("2 of 2");
 
         assertThat(gateway.sagaStatuses())
@@ -134,7 +134,11 @@ class SagaPagesTest {
                 .containsPattern(sagaPage("held") + "\"[^>]*>(<[^>]*>)*held<");
         assertThat(page(sagaPage("held"))).contains("/order?orderId=held");
         assertThat(page("/order?orderId=held")).contains("saga on hold").doesNotContain("say good");
-        assertThat(press(sagaPage("held"), "Compensate")).contains("Not rolled back");
+        assertThat(page(sagaPage("held"))).as("its pivot is done").doesNotContain("/compensate");
+        assertThat(page("/sagas?status=held")).contains(sagaPage("held")).doesNotContain(sagaPage("exhausted"));
+        assertThat(page("/sagas?status=compensated"))
+                .contains(sagaPage("exhausted"))
+                .doesNotContain(sagaPage("held"));
         gateway.receiver().respond("/mail", 200);
         press(sagaPage("held"), "Retry now");
         assertThat(page("/order?orderId=held")).contains("saga completed", "say good");

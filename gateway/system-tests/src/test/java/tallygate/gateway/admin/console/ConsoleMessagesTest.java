@@ -30,7 +30,7 @@ class ConsoleMessagesTest {
 
     /** Groups whose keys are built from a code at run time. */
     private static final String CODED =
-            "(action|alert-kind|severity|discrepancy-kind|event|field|filter|finding|ledger-delivery|ledger-kind|object|payment-state|route-delivery|permission|problem|range|rejection|role|saga-outcome|saga-state|status|wait-reason)\\..*";
+            "(action|answer|alert-kind|severity|discrepancy-kind|event|field|filter|finding|ledger-delivery|ledger-kind|object|payment-state|route-delivery|permission|problem|range|rejection|role|saga-outcome|saga-state|status|wait-reason)\\..*";
 
     private final Set<String> keys = ResourceBundle.getBundle("tallygate.messages.console", Language.ENGLISH.locale())
             .keySet();

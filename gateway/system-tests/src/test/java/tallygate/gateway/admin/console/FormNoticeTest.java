@@ -64,16 +64,19 @@ class FormNoticeTest {
         /lanes/orders               | Pause            | is paused                 | already paused
         /tokens                     | Revoke           | is revoked                | no active token
         """)
-    void aSecondPressSaysWhatHasChanged(String page, String button, String first, String second) {
+    void aSecondPressRepeatsTheResultAndAnOlderPageSaysWhatHasChanged(
+            String page, String button, String first, String second) {
         rig.failed("failed", "HTTP 400");
         rig.change(
                 "UPDATE async_task SET status = 2 WHERE id = ?",
                 rig.task("done").value());
         admin.post("/tokens", Map.of("name", "ci", "permission", "read"));
         Browser.Form form = admin.form(page, button);
+        Browser.Form ofOtherTab = admin.form(page, button);
 
         assertThat(admin.press(form)).startsWith(page + ": ").contains(first);
-        assertThat(admin.press(form)).startsWith(page + ": ").contains(second);
+        assertThat(admin.press(form)).startsWith(page + ": ").contains(first);
+        assertThat(admin.press(ofOtherTab)).startsWith(page + ": ").contains(second);
     }
 
     @ParameterizedTest

@@ -27,7 +27,7 @@ import tallygate.gateway.alert.IncidentKind;
 import tallygate.gateway.alert.IncidentWording;
 import tallygate.gateway.alert.Incidents;
 import tallygate.gateway.identity.AccessToken;
-import tallygate.gateway.mysql.ingest.RejectedPayments;
+import tallygate.gateway.ingest.RejectedPayments;
 
 /**
  * What an operator must do now, with each problem once: the incidents, what the database shows before its alert opens,

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import tallygate.gateway.admin.api.PaymentListApi;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
-import tallygate.gateway.mysql.ingest.RejectedPayments;
+import tallygate.gateway.ingest.RejectedPayments;
 import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.payment.query.LoggedCorrection;
 import tallygate.gateway.task.TaskId;

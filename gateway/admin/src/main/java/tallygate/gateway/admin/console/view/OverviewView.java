@@ -11,7 +11,7 @@ import tallygate.gateway.alert.Incident;
 import tallygate.gateway.alert.RecentDeliveries;
 import tallygate.gateway.identity.AccessToken;
 import tallygate.gateway.ingest.EndpointService;
-import tallygate.gateway.mysql.ingest.RejectedPayments;
+import tallygate.gateway.ingest.RejectedPayments;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.publicurl.UrlStatus;
 import tallygate.gateway.reconcile.books.Coverage;

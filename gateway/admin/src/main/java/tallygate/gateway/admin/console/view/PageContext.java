@@ -1,5 +1,6 @@
 package tallygate.gateway.admin.console.view;
 
+import java.security.SecureRandom;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
 import java.text.NumberFormat;
@@ -7,10 +8,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.UUID;
 import java.util.function.ToIntFunction;
 import tallygate.callback.Sentence;
 import tallygate.callback.provider.read.Amounts;
@@ -62,9 +63,11 @@ public record PageContext(
         static final Reader NOBODY = new Reader("", Role.VIEWER, User.Preferences.STANDARD, ZoneId.of("UTC"));
     }
 
+    private static final SecureRandom RANDOM = new SecureRandom();
+
     /** Makes a form that is sent twice act once. */
     public String formKey() {
-        return UUID.randomUUID().toString();
+        return HexFormat.of().toHexDigits(RANDOM.nextLong()) + HexFormat.of().toHexDigits(RANDOM.nextLong());
     }
 
     /** A message of the console's bundle in the reader's language. */

@@ -1,17 +1,15 @@
 package tallygate.gateway.mysql.ingest;
 
 import java.sql.SQLException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.Judgement;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.ingest.RejectedPayments;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.IdColumns;
@@ -23,15 +21,8 @@ import tallygate.gateway.task.intake.RejectedRequest;
 import tallygate.gateway.task.intake.RejectedStore;
 import tallygate.gateway.task.intake.Rejection;
 
-/**
- * Keeps the payments and refunds in sight whose webhook was rejected, until their money is stored by any way, an operator
- * dismisses them, or the request expires.
- *
- * <p>Anyone can send a request that looks like a payment. One needs attention only if the present keys verify it, it came
- * from the network of the endpoint's valid webhooks, or the endpoint has had none. The others are found only by search.
- */
-public final class RejectedPayments {
-    public static final Duration INTERVAL = Duration.ofSeconds(15);
+/** Keeps what a rejected request states in its own row of {@code rejected_callback}. */
+public final class MySqlRejectedPayments implements RejectedPayments {
 
     private static final int PAGE = 200;
     private static final int LISTED_MAX = 1_000;
@@ -85,33 +76,24 @@ public final class RejectedPayments {
     private static final String DISMISS_ALL =
             "UPDATE rejected_callback SET claim = " + ENDED + " WHERE claim = " + LIKELY + " AND id <= ?";
 
-    /**
-     * One movement, however often its webhooks were rejected.
-     *
-     * @param request the newest of them
-     * @param deltaMinor signed; empty if the request names no amount
-     */
-    public record Missing(
-            long request, Instant firstAt, String endpoint, String order, OptionalLong deltaMinor, String currency) {}
-
     private final Transactor database;
     private final RejectedStore requests;
 
-    public RejectedPayments(Transactor database, RejectedStore requests) {
+    public MySqlRejectedPayments(Transactor database, RejectedStore requests) {
         this.database = database;
         this.requests = requests;
     }
 
-    /** Newest first, and at most 1,000. */
+    @Override
     public List<Missing> missing() {
-        return database.list("list rejected payments", RejectedPayments::missing, ALL_MISSING);
+        return database.list("list rejected payments", MySqlRejectedPayments::missing, ALL_MISSING);
     }
 
-    /** Includes those that are probably forged. */
+    @Override
     public List<Missing> missingOf(String order) {
         return order.isEmpty()
                 ? List.of()
-                : database.list("find rejected payments", RejectedPayments::missing, MISSING_OF_ORDER, (Object)
+                : database.list("find rejected payments", MySqlRejectedPayments::missing, MISSING_OF_ORDER, (Object)
                         IdColumns.column(order));
     }
 
@@ -125,11 +107,7 @@ public final class RejectedPayments {
                 row.getString("currency"));
     }
 
-    /**
-     * Takes a request's movement off the list, or with {@code andOlder} all up to that request. The requests stay.
-     *
-     * @return false if none was listed
-     */
+    @Override
     public boolean dismiss(long request, boolean andOlder, Actor actor, String reason) {
         return database.transaction("dismiss rejected payments", session -> {
             Optional<byte[]> effect = session.prepare(EFFECT, request).first(row -> row.getBytes("effect_key"));
@@ -152,12 +130,12 @@ public final class RejectedPayments {
         });
     }
 
-    /** Call it when the keys may have changed. */
+    @Override
     public void readDoubtfulAgain() {
         database.update("read rejected payments again", READ_AGAIN);
     }
 
-    /** Reads the next new requests, and returns whether there may be more. */
+    @Override
     public boolean readNew(List<Endpoint> endpoints) {
         if (!database.exists("find rejections to read", ANY_OPEN)) {
             return false;
