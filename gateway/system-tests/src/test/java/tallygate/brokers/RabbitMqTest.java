@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.callback.Outcome;
-import tallygate.callback.Sentence;
+import tallygate.callback.ShopReason;
 import tallygate.callback.handler.AmqpConfig;
 import tallygate.callback.handler.DoneWhen;
 import tallygate.callback.handler.Handler;
@@ -150,7 +150,7 @@ class RabbitMqTest {
         Channel channel = emptyQueue();
         consumer(channel, "\"result\":\"retry\",\"error\":\"stock is locked\",\"retryAfterSeconds\":7");
         assertThat(handler.handle(BrokerDeliveries.of(2, 1)))
-                .isEqualTo(new Outcome.Retry(Sentence.verbatim("stock is locked"), Optional.of(Duration.ofSeconds(7))));
+                .isEqualTo(new Outcome.Retry(ShopReason.of("stock is locked"), Optional.of(Duration.ofSeconds(7))));
     }
 
     @Test

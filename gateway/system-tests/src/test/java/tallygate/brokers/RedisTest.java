@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClient;
 import tallygate.callback.Outcome;
-import tallygate.callback.Sentence;
+import tallygate.callback.ShopReason;
 import tallygate.callback.handler.DoneWhen;
 import tallygate.callback.handler.Handler;
 import tallygate.callback.handler.HandlerTools;
@@ -132,7 +132,7 @@ class RedisTest {
         late.isAway = false;
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(late.settled.get(6L))
-                        .isEqualTo(new Outcome.Permanent(Sentence.verbatim("no such order"))));
+                        .isEqualTo(new Outcome.Permanent(ShopReason.of("no such order"))));
         await().atMost(SOON)
                 .until(() -> shop.llen(queue + ":results:taken") == 0 && shop.llen(queue + ":results") == 0);
     }

@@ -75,6 +75,7 @@ class CheckoutBrowserTest {
         page.click("button.main");
         page.fill("[name=old]", once);
         page.fill("[name=fresh]", ConsoleFixture.PASSWORD);
+        page.fill("[name=again]", ConsoleFixture.PASSWORD);
         click("login.change");
     }
 

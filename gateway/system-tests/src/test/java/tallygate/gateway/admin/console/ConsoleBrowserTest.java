@@ -225,7 +225,8 @@ class ConsoleBrowserTest {
         page.check("input[value=read]");
         page.click("form[action='/tokens'] button");
         assertThat(page.textContent(".say")).contains("tg_");
-        page.click("button:has-text('Revoke')");
+        page.click("summary:has-text('Revoke')");
+        page.click("details[open] button:has-text('Revoke')");
         page.navigate("/rejected/" + scene().seen().rejected());
         page.click("main button");
         page.navigate("/sagas/" + ConsoleSampleData.SAGA);

@@ -110,6 +110,7 @@ class StripeTutorialBrowserTest {
         page.click("button.main");
         page.fill("[name=old]", once);
         page.fill("[name=fresh]", ConsoleFixture.PASSWORD);
+        page.fill("[name=again]", ConsoleFixture.PASSWORD);
         press("login.change", "notice.password-changed");
     }
 
