@@ -8,11 +8,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.identity.Role;
 import tallygate.gateway.task.TaskId;
@@ -90,6 +92,26 @@ class DiscrepanciesApiTest {
 
         assertThat(body(rig.signIn("fay", Role.FINANCE).get("/discrepancies/" + opened(detail))))
                 .contains(detail);
+    }
+
+    @Test
+    void longAdviceIsShownToItsLastAmount() {
+        Sentence amounts = Sentence.clauses(IntStream.rangeClosed(1, 40)
+                .mapToObj(n -> Sentence.of("ledger.entry", "EUR " + n + ".00", "A", "shop:refunded:" + n))
+                .toList());
+        long id = rig.stores()
+                .discrepancies()
+                .open(DiscrepancyFinding.of(
+                        "correction-undelivered",
+                        "shop",
+                        "orders paid:1",
+                        "ledger",
+                        Sentence.of("ledger.shop-should-show", "orders", amounts)))
+                .id();
+
+        assertThat(body(rig.signIn("fay", Role.FINANCE).get("/discrepancies/" + id)))
+                .contains("EUR 40.00 on order A (shop:refunded:40)");
+        assertThat(body(rig.get("/api/v1/discrepancies/" + id))).contains("EUR 40.00 on order A (shop:refunded:40)");
     }
 
     @Test

@@ -416,6 +416,29 @@ class AnswerFlowTest {
     }
 
     @Test
+    void aPausedJobCountsWhatHasEndedSince() throws Exception {
+        start("retry: { schedule: [1h] }");
+        gateway.receiver().respond("/orders", 422);
+        for (String order : List.of("A", "B", "C")) {
+            shop.checkout(order, 100);
+        }
+        gateway.receiver().respond("/orders", 503);
+        console.signIn();
+        console.confirm();
+        console.submit("/tasks?status=failed", "Retry all matching…", "");
+        console.submit("/jobs/1", "Send 3", "count=3&reason=repaired&pace=5&how=all");
+        gateway.advance(ofSeconds(3));
+        console.submit("/jobs/1", "Pause", "");
+        assertThat(Console.text(console.get("/jobs/1").body())).contains("In flight 3");
+
+        gateway.receiver().respond("/orders", 204);
+        gateway.post("/api/v1/lanes/orders/retry-now", "{}");
+        gateway.advance(ofSeconds(40));
+
+        assertThat(Console.text(console.get("/jobs/1").body())).contains("In flight 0", "Delivered 3");
+    }
+
+    @Test
     void aForgeryFromAnotherNetworkIsFoundOnlyBySearch() throws Exception {
         start("");
         shop.checkout("A", 100);

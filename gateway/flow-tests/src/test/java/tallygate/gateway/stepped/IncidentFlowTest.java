@@ -309,7 +309,11 @@ class IncidentFlowTest {
                 .runUntilIdle();
         assertThat(gateway.get("/api/v1/alerts").body()).contains("receiver-away", "\"cause\":\"route-failing\"");
         assertThat(gateway.get("/alerts").body())
-                .contains("Undelivered: EUR 180.00", "href=\"/alerts/runbooks/route-failing\"", "Evidence: ")
+                .contains(
+                        "Undelivered: EUR 180.00",
+                        "href=\"/alerts/runbooks/route-failing\"",
+                        "Evidence: ",
+                        "Sent to: ops at")
                 .doesNotContain("runbooks/receiver-away", "biz_id=");
         assertThat(gateway.get("/").body())
                 .containsOnlyOnce("Deliveries on route orders keep failing")
