@@ -19,7 +19,7 @@
 <div class="say ${view.tone()}" role="status"><h2>${view.next(context)}</h2><p><bdi>${context.truncate(view.nextDetail(context), 600)}</bdi></p></div>
 @for(var open : discrepancies)@template.openDiscrepancy(context, open)@endfor
 @if(context.may("operate") && (view.correction(task.bizId()).isPresent() || !view.actions(context).isEmpty()))
-<section class="card" id="actions" aria-labelledby="actions-title"><div class="delivery"><h2 id="actions-title">${context.text("common.actions")}</h2>@template.deliveryActions(context, view, task.bizId(), discrepancies)</div></section>
+<section class="card" id="actions" aria-labelledby="actions-title"><div class="delivery"><h2 id="actions-title">${context.text("common.actions")}</h2>@template.deliveryActions(context, view, task.bizId(), discrepancies, true)</div></section>
 @endif
 <div class="two"><div>
 @if(!attempts.isEmpty())

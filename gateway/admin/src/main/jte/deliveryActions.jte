@@ -7,6 +7,7 @@
 @param DeliveryView view
 @param String order
 @param List<DiscrepancyRow> discrepancies
+@param boolean isOwnPage
 !{var task = view.task();}
 @if(context.may("operate"))<div class="line end">
 @for(var action : view.actions(context))
@@ -17,5 +18,5 @@
 @else<button class="${action.key().equals("retry") ? "main" : null}" title="${action.hint()}">${action.name()}</button>@endif
 </form>
 @endfor
-@if(view.correction(order).isPresent())!{String correction = view.correction(order).get();}<a class="button" href="/tasks/${task.id()}/correction?action=${correction}&amp;back=${LocalUrls.encode(context.address())}">${context.text(correction.equals("void") ? "ledger.void" : "ledger.undo-void")}…</a>@endif
+@if(view.correction(isOwnPage ? "" : order).isPresent())!{String correction = view.correction(isOwnPage ? "" : order).get();}<a class="button" href="/tasks/${task.id()}/correction?action=${correction}&amp;back=${LocalUrls.encode(context.address())}">${context.text(correction.equals("void") ? "ledger.void" : "ledger.undo-void")}…</a>@endif
 </div>@endif

@@ -11,4 +11,4 @@
 <p><span class="g ${task.followsCarrier() ? "duplicate" : task.status()}" aria-hidden="true"></span> ${view.next(context)}</p>
 @if(view.row().isDelivery() && view.row().payment().event().isRecovered())<p>${view.recovery(context)}</p>@endif
 <p class="small soft"><bdi>${context.truncate(view.nextDetail(context), 600)}</bdi></p></div>
-@template.deliveryActions(context, view, page.order().id(), page.discrepanciesOf(view))</div>
+@template.deliveryActions(context, view, page.order().id(), page.discrepanciesOf(view), false)</div>

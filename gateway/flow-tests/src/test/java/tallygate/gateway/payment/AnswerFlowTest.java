@@ -439,6 +439,38 @@ class AnswerFlowTest {
     }
 
     @Test
+    void aVoidedPaymentIsNotOfferedAMoveAndAMovedOneCanBeVoided() throws Exception {
+        start("");
+        shop.checkout("A", 100);
+        shop.checkout("B", 200);
+        String voided = gateway.column("SELECT id FROM async_task WHERE biz_id = 'A' AND effect_key IS NOT NULL")
+                .getFirst();
+        String moved = gateway.column("SELECT id FROM async_task WHERE biz_id = 'B' AND effect_key IS NOT NULL")
+                .getFirst();
+        gateway.post("/api/v1/tasks/" + voided + "/void", "{\"reason\":\"forged\"}");
+        gateway.post("/api/v1/tasks/" + moved + "/assign-order", "{\"orderId\":\"C\",\"reason\":\"typo\"}");
+        gateway.advance(ofSeconds(10));
+        console.signIn();
+
+        assertThat(console.get("/order?orderId=A").body())
+                .contains("action=undo-void")
+                .doesNotContain("assign-order");
+        assertThat(console.get("/tasks/" + moved).body()).contains("action=void");
+    }
+
+    @Test
+    void anOrderKeepsShowingThatTheShopWasSaidToHaveItsPayment() throws Exception {
+        start("");
+        reconcile("A 12.00");
+        console.signIn();
+        String page = "/discrepancies/" + gateway.number("SELECT id FROM discrepancy");
+        press(page, "The shop has this payment");
+
+        assertThat(console.get("/payments?q=A").status()).isEqualTo(303);
+        assertThat(console.get("/order?orderId=A").body()).contains(page + "\"", "Answered by on-call", "12.00");
+    }
+
+    @Test
     void aForgeryFromAnotherNetworkIsFoundOnlyBySearch() throws Exception {
         start("");
         shop.checkout("A", 100);

@@ -170,7 +170,8 @@ final class KindReader implements AutoCloseable {
         Browser.location(browser.post(path + "/resolve", Map.of("version", "0", "reason", "checked")));
 
         assertThat(store.open(finding)).isInstanceOf(DiscrepancyStore.Opened.Settled.class);
-        orders.forEach(order -> assertThat(page("/order?orderId=" + order)).doesNotContain(path + "\""));
+        orders.forEach(
+                order -> assertThat(page("/discrepancies?order=" + order)).doesNotContain(path + "\""));
     }
 
     private void choose(Language language) {

@@ -76,6 +76,9 @@ class DiscrepancyCostTest {
     }
 
     private void assertFinds(Supplier<List<DiscrepancyRow>> query, Long... ids) {
+        assertThat(query.get())
+                .as("opens the tables, which reads their statistics")
+                .hasSameSizeAs(ids);
         long read = RowsRead.by(
                 rig.database(),
                 () -> assertThat(query.get()).map(DiscrepancyRow::id).containsExactly(ids));

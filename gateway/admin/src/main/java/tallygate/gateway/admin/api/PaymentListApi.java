@@ -3,6 +3,7 @@ package tallygate.gateway.admin.api;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToIntFunction;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
@@ -12,6 +13,7 @@ import tallygate.gateway.admin.web.Parameter;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
+import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.ingest.RejectedPayments;
@@ -201,6 +203,7 @@ public final class PaymentListApi {
                 && !(sagasOf(order).isEmpty()
                         && queries.history(order).isEmpty()
                         && rejectedOf(order).isEmpty()
+                        && answeredOf(order).isEmpty()
                         && discrepancies.openOfOrders(List.of(order)).applyAsInt(order) == 0);
     }
 
@@ -226,6 +229,17 @@ public final class PaymentListApi {
                         .map(line -> ListedPayment.of(line, open.applyAsInt(line.order())))
                         .toList(),
                 found.next().map(LedgerStore.Cursor::text)));
+    }
+
+    /** The order's discrepancies that a person has answered. */
+    public List<DiscrepancyRow> answeredOf(String order) {
+        var resolved = new DiscrepancyQuery(
+                Set.of(DiscrepancyStatus.RESOLVED), Optional.empty(), Optional.empty(), Long.MAX_VALUE, RELATED_MAX);
+        return order.isEmpty()
+                ? List.of()
+                : discrepancies.list(resolved.ofOrder(order)).stream()
+                        .filter(DiscrepancyRow::isAccepted)
+                        .toList();
     }
 
     public List<RejectedPayments.Missing> rejectedOf(String order) {

@@ -171,7 +171,8 @@ public final class DiscrepancyPages {
     private static String theirs(PageContext context, DiscrepancyFinding finding) {
         boolean isOfShop = Stream.of(DiscrepancyKind.SHOP_DIFFERS, DiscrepancyKind.ORDER_UNPAID)
                 .anyMatch(kind -> kind.code().equals(finding.kind()));
-        boolean isToBook = finding.kind().equals(DiscrepancyKind.CORRECTION_UNDELIVERED.code());
+        boolean isToBook = Stream.of(DiscrepancyKind.CORRECTION_UNDELIVERED, DiscrepancyKind.UNBOOKED_EVENT)
+                .anyMatch(kind -> kind.code().equals(finding.kind()));
         return context.text(
                 isOfShop ? "discrepancy.shop-amount" : isToBook ? "common.amount" : "discrepancy.provider-amount");
     }

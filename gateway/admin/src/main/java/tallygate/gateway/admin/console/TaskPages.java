@@ -161,6 +161,7 @@ public final class TaskPages {
                                 describe(call, tasks),
                                 corrections,
                                 orders.rejectedOf(order.id()),
+                                order.summary().isEmpty() ? orders.answeredOf(order.id()) : List.of(),
                                 isCorrected,
                                 askable)));
     }

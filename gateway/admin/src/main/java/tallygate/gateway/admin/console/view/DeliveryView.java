@@ -54,6 +54,10 @@ public record DeliveryView(
                 .isPresent();
     }
 
+    boolean isVoided() {
+        return target.filter(Correction.Target::canUndoVoid).isPresent();
+    }
+
     /** Where an event came from that no webhook brought. */
     public String recovery(PageContext context) {
         return context.text(

@@ -3,6 +3,7 @@ package tallygate.gateway.admin.console.view;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -18,6 +19,7 @@ import tallygate.gateway.task.TaskRow;
  * An order's page.
  *
  * @param order its id is empty on the page of a delivery that has no order
+ * @param answered the accepted discrepancies of an order without a payment, which may be all that is known of its money
  * @param isCorrected the reader has just made a correction, which booking enters a moment later
  * @param askable the accounts that can be asked about it; empty once it has a payment and no discrepancy
  */
@@ -26,6 +28,7 @@ public record OrderView(
         List<DeliveryView> events,
         List<LoggedCorrection> corrections,
         List<RejectedPayments.Missing> rejected,
+        List<DiscrepancyRow> answered,
         boolean isCorrected,
         List<String> askable) {
 
@@ -64,6 +67,7 @@ public record OrderView(
         for (DeliveryView event : events.reversed()) {
             TaskRow task = event.row();
             if (event.isOn(order.id())
+                    && !event.isVoided()
                     && (!task.payment().ids().isEmpty() || !task.effectKey().isEmpty())) {
                 tasks.putIfAbsent(task.payment().paymentId(), task.id());
             }
@@ -73,6 +77,15 @@ public record OrderView(
                 order.ledger().entries().stream().map(LedgerRow::paymentId).collect(Collectors.toSet());
         if (tasks.keySet().stream().anyMatch(entered::contains)) {
             tasks.keySet().retainAll(entered);
+        }
+        if (order.ledger().entries().stream()
+                                .mapToLong(entry -> entry.amount().minor())
+                                .sum()
+                        == 0
+                && events.stream().anyMatch(DeliveryView::isVoided)
+                && events.stream()
+                        .noneMatch(event -> event.correction(order.id()).equals(Optional.of("void")))) {
+            tasks.clear(); // only the void's own reversal is left, and a move would take effect with the undo
         }
         return tasks;
     }
