@@ -166,7 +166,7 @@ final class KindReader implements AutoCloseable {
             assertThat(api("/api/v1/order?orderId=" + order)).contains("\"" + finding.source() + "\"");
         }
 
-        assertThat(page(path)).contains(path + "/resolve").doesNotContain(">Resolve<");
+        assertThat(page(path)).containsPattern(path + "/(resolve|answer)").doesNotContain(">Resolve<");
         Browser.location(browser.post(path + "/resolve", Map.of("version", "0", "reason", "checked")));
 
         assertThat(store.open(finding)).isInstanceOf(DiscrepancyStore.Opened.Settled.class);

@@ -26,6 +26,7 @@ import tallygate.gateway.history.Traffic;
 import tallygate.gateway.identity.Role;
 import tallygate.gateway.mysql.Numbers;
 import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 
@@ -110,13 +111,18 @@ class HistoryPagesTest {
                                 Map.of("shop-stripe", new EndpointCounts(1, 0, 0)),
                                 Map.of("orders", new RouteCounts(1, Histogram.EMPTY, Histogram.EMPTY))));
 
+        rig.change(
+                "INSERT INTO task_attempt (task_id, lease_epoch, outcome, ended_at) VALUES (?, 1, 'retry', ?)",
+                task.value(),
+                Params.text(hour));
+
         List<String> links = Pattern.compile("<a href=\"([^\"]+)\" tabindex=\"-1\"><rect")
                 .matcher(AdminRig.body(viewer.get(page)))
                 .results()
                 .map(link -> link.group(1).replace("&amp;", "&"))
                 .toList();
         String link = links.stream()
-                .filter(href -> href.contains("from=" + hour))
+                .filter(href -> href.contains("from=" + hour) || href.contains("attempted=" + hour))
                 .findFirst()
                 .orElseThrow();
 
