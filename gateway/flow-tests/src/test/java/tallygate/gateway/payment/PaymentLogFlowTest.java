@@ -224,7 +224,7 @@ class PaymentLogFlowTest {
         assertThat(shop.open("correction-undelivered"))
                 .singleElement()
                 .asString()
-                .endsWith("Book nothing if this payment is not one that its select matches.");
+                .endsWith("Book nothing if the route has a select that does not match this payment.");
     }
 
     @ParameterizedTest

@@ -221,6 +221,7 @@ class MoneySimulationTest {
         a declined webhook is voided before the route selects a moved payment | CHECKOUT | BESIDE_PLUGIN | ADDITIONAL_MISTYPED | SEND 236265, CHANGE_SELECT, VOID 760944, ASSIGN 986081
         a void is undone after the route that declined it was removed | PARTIAL_CAPTURE | HTTP | ADDITIONAL | SEND 332262, VOID 211445, DELIVER_ALL, UNDO_VOID 260130, TOGGLE_ADDITIONAL_ROUTE
         a moved webhook that the shop may have had is resolved after its report | RUNNING_TOTALS | BESIDE_PLUGIN | ADDITIONAL_MISTYPED | SEND_BATCH 897613, SEND_BATCH 808572, CLAIM 582901, CHANGE_SELECT, ASSIGN 501663, CLAIM 33205, BOOK_DUE, REVOKE_KEY, CRASH 831431, DELIVER_ALL, FOLLOW_ADVICE, RELEASE 170545, RESOLVE 1034801
+        a void is undone after a route was removed before its select had decided | TWO_STAGES | PLUGIN | ADDITIONAL_MISTYPED | SEND 3874, TOGGLE_ADDITIONAL_ROUTE, VOID 658407, BOOK_DUE, UNDO_VOID 343721
         a renamed route selects what it had declined | RUNNING_TOTALS | PLUGIN | MAIN_MISTYPED | SEND_BATCH 53175, RENAME_ROUTE
         a declined webhook outlasts the provider's correction | CHECKOUT | PLUGIN | MAIN_MISTYPED | SEND_BATCH 883543, CLAIM 167196, SEND_BATCH 1016792, CLAIM 237235, SEND 433328
         a declined webhook is selected after a move | FAILED_CAPTURE | BESIDE_PLUGIN | ADDITIONAL | SEND 307505, ASSIGN 818405, DELIVER_ALL 543149
@@ -245,6 +246,8 @@ class MoneySimulationTest {
     @CsvSource(delimiter = '|', textBlock = """
         two senders of a batch have the same attempt number | CHECKOUT | PLUGIN | true | SEND_BATCH 34809, ASSIGN 532778, BOOK_DUE, FOLLOW_ADVICE
         the sender of a batch expires before its other task is tried | SUBSCRIPTION | PLUGIN | true | SEND_BATCH 172336, SEND 288630, ASSIGN 289839, DELIVER_ALL, EXPIRE, FOLLOW_ADVICE
+        a removed route's entry is stopped after its reversal was planned | CHECKOUT | SAGA | true | SEND_UNBOOKED 669199, SEND 366623, CLAIM 353327, VOID 751179, CRASH 394342, DELIVER_ALL, REVOKE_KEY, TOGGLE_ADDITIONAL_ROUTE
+        earlier totals arrive after the report about a typed one | RUNNING_TOTALS | PLUGIN | true | MISTYPE 14363, MISTYPE 854963, SEND_UNBOOKED 611230, SEND 582815, SEND 619126, ANSWER 335365, DELIVER_ALL
         the advice is longer than 1,000 characters | CHECKOUT | PLUGIN | false | SEND_UNBOOKED 225790, SEND_UNBOOKED 293541, FORGE, SEND 944741, REBUILD 1014432, ASSIGN 327832
         a payment is typed into a shop that has its capture | PARTIAL_CAPTURE | BESIDE_PLUGIN | true | SEND 766747, DELIVER_ALL, MISTYPE 948798
         a moved capture gives way to its payment before an upgrade | PARTIAL_CAPTURE | PLUGIN | false | SEND 416051, SEND_UNBOOKED 50255, ASSIGN 472110, BOOK_DUE, SEND 327937, UPGRADE

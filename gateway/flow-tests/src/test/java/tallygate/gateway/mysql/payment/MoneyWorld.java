@@ -983,12 +983,15 @@ final class MoneyWorld {
                 assertThat(isAdditional ? wasAdditionalRemoved : !TAKE_CORRECTIONS.contains(routes.main()))
                         .as("the route could have taken this: %s", finding.detail())
                         .isTrue();
+                SimulatedReceiver receiver = isAdditional ? additional : main;
+                if (finding.detail().contains("Book nothing if the route has a select") && !hasPayment(receiver)) {
+                    continue;
+                }
+                boolean mayHaveIt = finding.detail().contains("Unless that receiver has it already");
                 namedEntries(finding, ledger)
-                        .forEach(entry -> (isAdditional ? additional : main)
-                                .bookByHand(
-                                        key(entry),
-                                        entry.order(),
-                                        entry.amount().minor()));
+                        .filter(entry -> !(mayHaveIt && receiver.wasDelivered(key(entry))))
+                        .forEach(entry -> receiver.bookByHand(
+                                key(entry), entry.order(), entry.amount().minor()));
             }
         }
     }
@@ -997,7 +1000,7 @@ final class MoneyWorld {
 
     private void checkStep() {
         // The check names an adjustment's discrepancy while that is open, but must not be the one to open it.
-        long reported = bookkeeper.hasBooked() ? number("SELECT COUNT(*) FROM discrepancy") : -1;
+        long reported = bookkeeper.hasBooked() ? number("SELECT COALESCE(MAX(id), 0) FROM discrepancy") : 0;
         assertThat(Stream.of(PAYMENT, SECOND_ACCOUNT + ":pay_1", RENEWAL)
                         .filter(key -> key.equals(PAYMENT)
                                 || (key.equals(RENEWAL)
@@ -1006,7 +1009,7 @@ final class MoneyWorld {
                         .flatMap(key -> check.check(key, order).stream())
                         .flatMap(difference -> difference.details().stream())
                         .filter(detail -> !(detail.key().equals(Difference.SHOP_DIFFERS)
-                                && reported == number("SELECT COUNT(*) FROM discrepancy")))
+                                && Long.parseLong(detail.arguments().getLast().text()) <= reported))
                         .map(Sentence::english))
                 .isEmpty();
         String fed = "'" + routes.mainName() + "', '" + (routes.hasAdditional() ? ADDITIONAL : "") + "'";

@@ -711,6 +711,10 @@ public final class BookingPlanner {
         }
     }
 
+    void reportStopped(RouteTasks route, Entry entry) {
+        findings.add(LedgerFindings.stopped(taskOf(route), route.settings.name(), entry));
+    }
+
     void add(ShopReport report) {
         findings.add(report.finding());
         replacedReports.addAll(report.replaced());

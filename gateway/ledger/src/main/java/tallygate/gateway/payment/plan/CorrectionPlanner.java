@@ -146,16 +146,24 @@ final class CorrectionPlanner {
 
     /**
      * For a reversal that was planned earlier: if the reversed entry's carrier has since been cancelled, the entry is
-     * sent again. That happens to a voided event's task that is held, or that a late result shows as not applied.
+     * sent again. That happens to a voided event's task that is held, or that a late result shows as not applied. A
+     * route that was removed gets nothing new, so an operator must see to the entry.
      */
     void repeatCancelledEntry(Entry reversal) {
         EffectKey reversed = EffectKey.parse(reversal.reverses());
         TaskDraft carrier = route.carrier(reversed);
-        if (carrier != null
-                && carrier.fact.isVoided()
-                && carrier.isCancelled()
-                && route.carrierId(reversal.key()).isPresent()) {
+        if (carrier == null
+                || !carrier.fact.isVoided()
+                || !carrier.isCancelled()
+                || route.carrierId(reversal.key()).isEmpty()) {
+            return;
+        }
+        if (!route.isRemoved) {
             ensureDelivered(carrier, payment.entry(reversed));
+        } else if (!carrier.wasResolved()) {
+            carrier.releaseKey();
+            route.leaveToOperator(reversed);
+            payment.reportStopped(route, payment.entry(reversed));
         }
     }
 

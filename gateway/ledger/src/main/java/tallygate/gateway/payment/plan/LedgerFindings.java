@@ -219,6 +219,12 @@ public final class LedgerFindings {
                 route.awaitsSelection() ? advice.then(Sentence.of("ledger.select-undecided", name)) : advice);
     }
 
+    /** The receiver of a removed route may lack an entry whose reversal it gets. */
+    static DiscrepancyFinding stopped(PaymentTask task, String route, Entry entry) {
+        List<Entry> entries = List.of(entry);
+        return undelivered(task, route, entries, Sentence.of("ledger.entry-stopped", route, steps(entries)));
+    }
+
     /** Each attempt has its own reference, because an operator may have compared the shop before the request arrived. */
     public static DiscrepancyFinding forwardedWithBatch(TaskRow ended, Lease sender) {
         return DiscrepancyFinding.of(

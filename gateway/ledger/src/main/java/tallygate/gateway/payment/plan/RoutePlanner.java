@@ -36,7 +36,7 @@ final class RoutePlanner {
         for (Entry entry : payment.entries()) {
             if (entry.isReversal() && !route.isDecided(entry.key())) {
                 corrections.reverse(entry);
-            } else if (entry.isReversal() && !route.isRemoved) {
+            } else if (entry.isReversal()) {
                 corrections.repeatCancelledEntry(entry);
             }
         }

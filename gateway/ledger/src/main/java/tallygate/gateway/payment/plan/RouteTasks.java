@@ -80,9 +80,12 @@ final class RouteTasks {
                         && carriers.values().stream().noneMatch(Carrier::reachesReceiver));
     }
 
-    /** Whether it has a {@code select} that has not matched the payment so far. Only an attempt evaluates it. */
+    /**
+     * Whether it has a {@code select} that has not matched the payment so far. Only an attempt evaluates it. The
+     * settings of a removed route are unknown, so it may have one.
+     */
     boolean awaitsSelection() {
-        return settings.hasSelect() && tasks().stream().noneMatch(PaymentTask::wasSelected);
+        return (settings.hasSelect() || isRemoved) && tasks().stream().noneMatch(PaymentTask::wasSelected);
     }
 
     Optional<TaskId> carrierId(EffectKey key) {

@@ -22,6 +22,7 @@ class SimulatedReceiver {
 
     private final boolean isSaga;
     private final Set<String> keys = new HashSet<>();
+    private final Set<EffectKey> delivered = new HashSet<>();
     private final List<Booking> bookings = new ArrayList<>();
     /** The effects that the provider has reported while this route selected them. */
     private final Set<EffectKey> selected = new HashSet<>();
@@ -63,7 +64,9 @@ class SimulatedReceiver {
             return false;
         }
         if ((delta != 0 || isSaga) && keys.add(delivery.idempotencyKey()) && delta != 0) {
-            EffectKey effect = EntryRules.correctedEffect(EffectKey.parse(EffectKeys.effect(delivery.effectKey())));
+            EffectKey entry = EffectKey.parse(EffectKeys.effect(delivery.effectKey()));
+            EffectKey effect = EntryRules.correctedEffect(entry);
+            delivered.add(entry);
             assertThat(isSaga
                             && bookings.stream()
                                     .anyMatch(booking -> booking.effect().equals(effect)))
@@ -72,6 +75,10 @@ class SimulatedReceiver {
             bookings.add(new Booking(effect, delivery.bizId(), delta));
         }
         return true;
+    }
+
+    boolean wasDelivered(EffectKey entry) {
+        return delivered.contains(entry);
     }
 
     /** An operator takes back only what the receiver has. */
