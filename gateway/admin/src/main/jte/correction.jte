@@ -14,6 +14,7 @@
 @template.layout(context = context, title = title, content = @`
 <div class="lead"><div><p class="crumb"><a href="/tasks/${task}/order">${context.text("common.order")}</a></p><h1>${title}</h1><p><bdi>${context.truncate(order.isPresent() ? context.text("effect.assign", task, order.get()) : context.text(isUndo ? "effect.undo-void" : "effect.void", task), 600)}</bdi></p></div></div>
 @if(!paid.isEmpty())<p class="say wait" role="status">${context.text("ledger.target-paid", paid)}</p>@endif
+@if(preview.entries().isEmpty() && !preview.standing().isEmpty() && preview.standing().stream().allMatch(entry -> order.equals(Optional.of(entry.order()))))<p class="say wait" role="status">${context.text("ledger.same-order")}</p>@endif
 <div class="two"><div>
 @for(var part : List.of(Map.entry("ledger.booked-now", preview.standing()), Map.entry("ledger.new-entries", preview.entries())))
 <section class="card" aria-label="${context.text(part.getKey())}"><header><h2>${context.text(part.getKey())}</h2></header>

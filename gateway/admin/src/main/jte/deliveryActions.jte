@@ -18,5 +18,5 @@
 @else<button class="${action.key().equals("retry") ? "main" : null}" title="${action.hint()}">${action.name()}</button>@endif
 </form>
 @endfor
-@if(view.correction(isOwnPage ? "" : order).isPresent())!{String correction = view.correction(isOwnPage ? "" : order).get();}<a class="button" href="/tasks/${task.id()}/correction?action=${correction}&amp;back=${LocalUrls.encode(context.address())}">${context.text(correction.equals("void") ? "ledger.void" : "ledger.undo-void")}…</a>@endif
+@if(view.correction(isOwnPage ? "" : order).isPresent())!{String correction = view.correction(isOwnPage ? "" : order).get();}<a class="button" href="/tasks/${view.correctedTask().toString()}/correction?action=${correction}&amp;back=${LocalUrls.encode(context.address())}">${context.text(correction.equals("void") ? "ledger.void" : "ledger.undo-void")}…</a>@endif
 </div>@endif

@@ -7,12 +7,14 @@
 @param BulkJob job
 @param boolean needsApproval
 @param List<TaskId> inFlight
+@param List<String> paused
 !{var planned = job.state() == BulkJob.State.PLANNED;}
 !{var runs = job.state() == BulkJob.State.RUNS;}
 !{var passed = job.progress().done() + job.progress().skipped();}
 !{var count = context.number(job.progress().total());}
 @template.layout(context = context, title = context.text("job.job-named", job.id()), content = @`
 <div class="lead"><div><p class="crumb"><a href="/tasks">${context.text("menu.deliveries")}</a> / <a href="/jobs">${context.text("common.jobs")}</a></p><h1>${planned ? context.text("job.tasks-send-again", count) : context.text("job.job-named", job.id())}</h1><p><bdi>${context.truncate(context.text(job.cause()), 300)}</bdi></p></div></div>
+@if(planned || runs)@for(String route : paused)<p class="say wait"><a href="/lanes"><bdi>${context.text("job.route-paused", context.truncate(route, 64))}</bdi></a></p>@endfor@endif
 <div class="two" id="job" hx-get="${runs ? "/jobs/" + job.id() : null}" hx-trigger="${runs ? "every 2s" : null}" hx-select="${runs ? "#job" : null}" hx-swap="${runs ? "outerHTML" : null}"><section class="card" aria-labelledby="job-title">
 <header><h2 id="job-title"><span class="st ${JobPages.sign(job.state())}">${JobPages.state(context, job.state())}</span></h2><span role="status"><bdi>${context.truncate(context.text(job.note()), 300)}</bdi></span></header>
 <div class="in flow">

@@ -6,9 +6,10 @@
   const withTime = (message) => message.replace("{0}", new Date().toLocaleTimeString("en-GB", { timeZone: messages.zone }));
   // The sign-in page sets it too, so the first page is already in the browser's zone.
   document.cookie = `tallygate-zone=${Intl.DateTimeFormat().resolvedOptions().timeZone}; Path=/; Max-Age=31536000; SameSite=Lax`;
-  // The manual and its runbooks are shown without reading the session, so they take the user's language from here.
+  // The manual and its runbooks are shown without reading the session, so they take language and theme from here.
   for (const path of messages.zone ? ["/alerts/runbooks", "/manual"] : []) {
     document.cookie = `tallygate-language=${root.lang}; Path=${path}; Max-Age=31536000; SameSite=Lax`;
+    document.cookie = `tallygate-theme=${root.dataset.theme}; Path=${path}; Max-Age=31536000; SameSite=Lax`;
   }
   // A reload must not repeat what the last form has done.
   const notice = document.getElementById("notice");

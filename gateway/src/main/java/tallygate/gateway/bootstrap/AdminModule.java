@@ -409,7 +409,7 @@ public final class AdminModule {
                         this::configSummary)
                 .routes());
         routes.addAll(new ReleasePages(new ReleasesApi(stores.admin(), approvals())).routes());
-        routes.addAll(new JobPages(views, plans(), jobs(), replays, stores.bulk()).routes());
+        routes.addAll(new JobPages(views, plans(), jobs(), replays, stores.bulk(), routeStatus).routes());
         routes.addAll(replays.routes());
         routes.addAll(new DeliveryPages(
                         views, operations, stores.admin(), plans(), replayPlanner, this::configSummary, mentions())

@@ -185,7 +185,7 @@ class OperationsTest {
     void overviewAndTaskPageNameWhatHoldsARouteBack() {
         Browser viewer = rig.signIn("vera", Role.VIEWER);
         assertThat(body(viewer.get("/")))
-                .contains("accounts are reconciled up to date", "No webhooks yet", "No deliveries are waiting")
+                .contains("accounts have a reconciled day since", "No webhooks yet", "No deliveries are waiting")
                 .doesNotContain("<li class=\"good\"");
         rig.counted("tallygate.verify.failures", 12, "reason", "signature-mismatch");
         assertThat(body(viewer.get("/alerts")))

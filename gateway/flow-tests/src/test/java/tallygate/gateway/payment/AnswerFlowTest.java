@@ -323,6 +323,7 @@ class AnswerFlowTest {
                         "endpoint=shop&orderId=A&kind=refunded&amount=1,070.00&currency=eur&booked=false")
                 .body();
         assertThat(preview)
+                .containsPattern("Enter EUR -1,?070.00 \\(Refunded\\) on order A, dated [\\d-]{10} [\\d:]{8} UTC")
                 .contains("This refund is more than the order holds, which is EUR 43.00.", "name=\"exceedsPayment\"");
         assertThat(gateway.command(
                                 "ledger",
@@ -346,6 +347,8 @@ class AnswerFlowTest {
         console.submitOn(preview, "Book by hand", "reason=goodwill&exceedsPayment=true");
         gateway.advance(ofSeconds(10));
         assertThat(received()).isEqualTo(Map.of("A", 4300L - 107_000));
+        assertThat(Console.text(order("A")))
+                .containsPattern("A movement was booked by hand\\..*By \\S+\\. Reason: goodwill");
         assertLedgerAddsUp();
     }
 
@@ -426,6 +429,10 @@ class AnswerFlowTest {
         console.signIn();
         console.confirm();
         console.submit("/tasks?status=failed", "Retry all matching…", "");
+        gateway.post("/api/v1/lanes/orders/pause", "{\"reason\":\"release\"}");
+        assertThat(console.get("/jobs/1").body()).contains("Route orders is paused");
+        gateway.post("/api/v1/lanes/orders/resume", "{\"reason\":\"released\"}");
+        assertThat(console.get("/jobs/1").body()).doesNotContain("is paused");
         console.submit("/jobs/1", "Send 3", "count=3&reason=repaired&pace=5&how=all");
         gateway.advance(ofSeconds(3));
         console.submit("/jobs/1", "Pause", "");
@@ -456,6 +463,15 @@ class AnswerFlowTest {
                 .contains("action=undo-void")
                 .doesNotContain("assign-order");
         assertThat(console.get("/tasks/" + moved).body()).contains("action=void");
+        assertThat(order("B")).doesNotContain("action=void");
+        assertThat(order("C")).containsOnlyOnce("/tasks/" + moved + "/correction?action=void");
+        console.confirm();
+        assertThat(console.get("/tasks/" + moved + "/correction?action=assign-order&orderId=C")
+                        .body())
+                .contains("The payment is on this order already.");
+        press("/tasks/" + moved + "/correction?action=void", "Void event");
+        assertThat(order("C")).containsOnlyOnce("/tasks/" + moved + "/correction?action=undo-void");
+        assertThat(received().values()).allMatch(net -> net == 0);
     }
 
     @Test

@@ -3,6 +3,7 @@ package tallygate.gateway.payment;
 import java.util.List;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.TaskId;
 
 /**
  * An operator's change to the payment of a task. It is recorded on the task, and the next booking enters what follows.
@@ -36,7 +37,8 @@ public sealed interface Correction {
     /**
      * Which corrections a task can take now.
      *
+     * @param task the one that a void or its undo must name
      * @param order the one that its payment is on
      */
-    record Target(String order, boolean canVoid, boolean canUndoVoid) {}
+    record Target(TaskId task, String order, boolean canVoid, boolean canUndoVoid) {}
 }

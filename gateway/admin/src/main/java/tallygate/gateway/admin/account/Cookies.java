@@ -1,5 +1,6 @@
 package tallygate.gateway.admin.account;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import tallygate.signature.Header;
@@ -31,6 +32,11 @@ public final class Cookies {
     /** The language of the last page that the browser showed to a signed-in user; unchecked. */
     public static Optional<String> language(RawRequest request) {
         return named(request, "tallygate-language");
+    }
+
+    /** The theme of that page, unless it follows the system's. */
+    public static Optional<String> theme(RawRequest request) {
+        return named(request, "tallygate-theme").filter(List.of("light", "dark")::contains);
     }
 
     /** The cookie of a pending OIDC login. */

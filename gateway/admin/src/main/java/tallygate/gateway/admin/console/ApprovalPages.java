@@ -2,6 +2,7 @@ package tallygate.gateway.admin.console;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import tallygate.gateway.admin.api.ApprovalsApi;
 import tallygate.gateway.admin.console.view.Listing;
 import tallygate.gateway.admin.console.view.Listing.Cell;
@@ -10,6 +11,7 @@ import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
+import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.admin.web.Notice;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
@@ -106,6 +108,17 @@ public final class ApprovalPages {
                                         : "approval.declined")
                 : Notice.notDone("approval.request-again");
         return notice.showOn(call, "/approvals/" + call.id("id"));
+    }
+
+    /** The page of the discrepancy, job or saga that the request is about. */
+    public static Optional<String> objectPage(Approval approval) {
+        String id = LocalUrls.encode(approval.action().objectId());
+        return switch (approval.action().objectType()) {
+            case "discrepancy" -> Optional.of("/discrepancies/" + id);
+            case "job" -> Optional.of("/jobs/" + id);
+            case "saga" -> Optional.of("/sagas/" + id);
+            default -> Optional.empty();
+        };
     }
 
     public static String title(PageContext context, Approval approval) {

@@ -5,8 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import tallygate.gateway.admin.RouteStatus;
 import tallygate.gateway.admin.api.JobsApi;
 import tallygate.gateway.admin.api.ReplayApi;
+import tallygate.gateway.admin.console.view.LaneView;
 import tallygate.gateway.admin.console.view.Listing;
 import tallygate.gateway.admin.console.view.Listing.Cell;
 import tallygate.gateway.admin.console.view.PageContext;
@@ -29,8 +31,11 @@ public final class JobPages {
     private final JobsApi jobs;
     private final ReplayApi replays;
     private final BulkStore bulk;
+    private final RouteStatusReader routes;
 
-    public JobPages(Views views, BulkPlans plans, JobsApi jobs, ReplayApi replays, BulkStore bulk) {
+    public JobPages(
+            Views views, BulkPlans plans, JobsApi jobs, ReplayApi replays, BulkStore bulk, RouteStatusReader routes) {
+        this.routes = routes;
         this.replays = replays;
         this.views = views;
         this.plans = plans;
@@ -87,10 +92,22 @@ public final class JobPages {
 
     private AdminResponse job(AdminRequest call) {
         BulkJob job = jobs.find(call.id("id"));
+        List<String> paused = routes.all().stream()
+                .filter(route -> route.status() == RouteStatus.PAUSED)
+                .map(LaneView::route)
+                .toList();
         return views.page(
                 call,
                 "job",
-                Map.of("job", job, "needsApproval", jobs.needsApproval(job), "inFlight", bulk.inFlight(job.id())));
+                Map.of(
+                        "job",
+                        job,
+                        "paused",
+                        paused,
+                        "needsApproval",
+                        jobs.needsApproval(job),
+                        "inFlight",
+                        bulk.inFlight(job.id())));
     }
 
     private AdminResponse start(AdminRequest call) {

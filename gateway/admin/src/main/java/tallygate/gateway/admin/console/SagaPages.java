@@ -164,9 +164,13 @@ public final class SagaPages {
                 .emptyText(context.text("saga.nothing-happened-yet"), "")
                 .parent(context.text("common.sagas"), "/sagas")
                 .note(
-                        saga.status() == SagaStatus.COMPENSATED
-                                ? SagaSteps.rollback(context, steps).orElse(state.more())
-                                : state.more(),
+                        switch (saga.status()) {
+                            case COMPENSATED ->
+                                SagaSteps.rollback(context, steps).orElse(state.more());
+                            case COMPENSATION_FAILED ->
+                                failedUndoings(context, saga).orElse(state.more());
+                            default -> state.more();
+                        },
                         saga.waitsUntil().isPresent() ? "" : "wait");
         if (!saga.bizId().isEmpty()) {
             list.link(context.text("order.open"), PaymentWording.address(saga.bizId()));
@@ -180,6 +184,18 @@ public final class SagaPages {
             addActions(context, list, saga, lines, outlook.mayCompensate());
         }
         return views.page(call, "saga", Map.of("list", list, "steps", steps, "payment", outlook.payment()));
+    }
+
+    /** The saga's own error is the one that began the rollback. */
+    private Optional<String> failedUndoings(PageContext context, SagaAdminStore.Row saga) {
+        return store.openDeadLetters(saga.id()).stream()
+                .filter(SagaPages::isUndoing)
+                .map(letter -> context.text("saga.undo-failed", letter.step(), context.text(letter.error())))
+                .reduce((one, other) -> one + " " + other);
+    }
+
+    private static boolean isUndoing(SagaAdminStore.Letter letter) {
+        return letter.requestId().contains(":c:");
     }
 
     /** Only a saga that awaits a payment has an amount. */
@@ -214,8 +230,7 @@ public final class SagaPages {
         for (SagaAdminStore.Letter letter : letters) {
             list.choice(
                     context.text(
-                            letter.requestId().contains(":c:") ? "saga.skip-undo" : "saga.skip-named",
-                            context.shortened(letter.step())),
+                            isUndoing(letter) ? "saga.skip-undo" : "saga.skip-named", context.shortened(letter.step())),
                     context.text("saga.skip-hint") + queueWarning(context, List.of(letter), lines),
                     "/dead-letters/" + LocalUrls.encode(letter.requestId()) + "/skip",
                     Listing.Field.text(context.text("common.reason"), "reason"));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
 import tallygate.callback.Sentence;
+import tallygate.callback.provider.read.Times;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.identity.Permission;
@@ -99,7 +101,11 @@ final class AdjustHandler extends ActionHandler<Adjust> {
         Sentence delivery = plan.actions().questions().stream()
                 .map(question -> Sentence.of(
                         "effect.adjust-waits",
-                        question.account() + ":" + question.movement().effect()))
+                        question.movement()
+                                        .amount()
+                                        .map(money -> money.text() + " ")
+                                        .orElse("") + "("
+                                + question.movement().effect().reference() + ")"))
                 .findFirst()
                 .orElse(
                         routes.isEmpty()
@@ -108,9 +114,9 @@ final class AdjustHandler extends ActionHandler<Adjust> {
         Sentence summary = Sentence.of(
                         "effect.adjust",
                         amount.text(),
-                        action.kind().code(),
+                        Sentence.of("ledger-kind." + action.kind().code()),
                         action.order(),
-                        action.time().toString())
+                        Times.text(action.time(), Times.DASHED_SECONDS, ZoneOffset.UTC) + " UTC")
                 .append(delivery);
         if (plan.tasks().getFirst().payment().booking().isRestored()) {
             summary = summary.append(

@@ -96,6 +96,7 @@ class SagaPagesTest {
                 .doesNotContain("/rerun");
         Browser viewer = console.signIn("vera", Role.VIEWER);
         assertThat(AdminRig.body(viewer.get(sagaPage("A")))).doesNotContain("/retry", "/skip");
+        assertThat(page(sagaPage("A"))).containsPattern("Step coupon could not be undone: [^<]*HTTP 500");
         assertThat(viewer.post("/dead-letters/retry", Map.of()).status()).isEqualTo(403);
 
         gateway.receiver().respond("/undo", 200);

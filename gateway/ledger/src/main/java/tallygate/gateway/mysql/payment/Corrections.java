@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.Fact;
@@ -77,18 +78,45 @@ public final class Corrections {
             Payment payment = payments.get(task.id());
             if (payment != null && isCorrectable(task)) {
                 List<Entry> entries = payment.periodOf(task.fact().paymentKey()).entries();
+                PaymentTask named = eventOnFormerOrder(session, task, payment).orElse(task);
                 targets.put(
                         task.id(),
                         new Correction.Target(
+                                named.id(),
                                 entries.isEmpty() ? "" : entries.getLast().order(),
-                                task.fact().report().isPresent()
-                                        && obstacle(task, payment, new Correction.VoidMovement())
+                                named.fact().report().isPresent()
+                                        && obstacle(named, payment, new Correction.VoidMovement())
                                                 .isEmpty(),
-                                obstacle(task, payment, new Correction.UndoVoid())
+                                obstacle(named, payment, new Correction.UndoVoid())
                                         .isEmpty()));
             }
         }
         return targets;
+    }
+
+    /** For the task that has brought a moved entry to its order, the task of the provider's event, which stays behind. */
+    private static Optional<PaymentTask> eventOnFormerOrder(JdbcSession session, PaymentTask task, Payment payment)
+            throws SQLException {
+        Optional<EffectKey> effect = payment.entries().stream()
+                .filter(entry -> task.info().event().isFollowUp()
+                        && !entry.isReversal()
+                        && task.carriedKey().equals(Optional.of(entry.key())))
+                .map(Entry::effect)
+                .findFirst();
+        List<TaskId> reporters = effect.stream()
+                .flatMap(moved -> payment.taskIds().stream()
+                        .filter(id -> payment.factOf(id.value())
+                                .filter(fact -> fact.reports(moved))
+                                .isPresent()))
+                .toList();
+        return reporters.isEmpty()
+                ? Optional.empty()
+                : PaymentTaskRows.withoutPayloads(session).read(reporters).stream()
+                        .filter(event -> isCorrectable(event)
+                                && !event.booking()
+                                        .order()
+                                        .equals(task.booking().order()))
+                        .findFirst();
     }
 
     private static boolean isCorrectable(PaymentTask task) {

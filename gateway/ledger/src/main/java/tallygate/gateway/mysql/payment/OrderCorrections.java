@@ -23,16 +23,25 @@ final class OrderCorrections {
     private static final int ROWS_MAX = 1_000;
     private static final int SHOWN_MAX = 50;
 
-    /** An approval that has done nothing is audited under its action's name too. */
-    private static final MultiRowSql DECISIONS = MultiRowSql.of("""
+    private static final String AUTHORS = """
         SELECT a.id, a.actor, a.reason, a.reason_sentence,
                COALESCE((SELECT r.actor FROM audit_log r FORCE INDEX (k_object)
-                          WHERE r.object_type = 'task' AND r.object_id = a.object_id AND r.id < a.id
+                          WHERE r.object_type = a.object_type AND r.object_id = a.object_id AND r.id < a.id
                             AND r.action = 'approval-ask' AND r.reason = a.reason
                           ORDER BY r.id DESC LIMIT 1), a.actor) AS requester
           FROM audit_log a FORCE INDEX (k_object)
+        """;
+
+    /** Earlier releases audited an approval that had done nothing under its action's name too. */
+    private static final MultiRowSql DECISIONS = MultiRowSql.of(AUTHORS + """
          WHERE a.object_type = 'task' AND a.action = ? AND a.at <= ? AND a.actor <> 'ledger'
            AND (a.action = 'task-cancel' OR a.after_state LIKE '%: DONE%') AND a.object_id IN ((…))
+        """, "?");
+
+    /** An adjustment is audited under its endpoint, and the entry ends with the id of its task. */
+    private static final MultiRowSql ADJUSTMENTS = MultiRowSql.of(AUTHORS + """
+         WHERE a.object_type = 'endpoint' AND a.action = 'ledger-adjust'
+           AND SUBSTRING_INDEX(a.after_state, ' ', -1) IN ((…))
         """, "?");
 
     private record Decision(long id, Author author) {}
@@ -102,16 +111,13 @@ final class OrderCorrections {
             case VOIDED -> "event-void";
             case RESTORED -> "void-undo";
             case REJECTED -> "task-cancel";
-            case FOLLOWED, MISSING -> "";
+            case BOOKED_BY_HAND, FOLLOWED, MISSING -> "";
         };
-        Optional<Decision> latest = Batches.list(
-                        session,
-                        DECISIONS,
-                        correction.tasks().stream().map(TaskId::toString).toList(),
-                        OrderCorrections::decision,
-                        action,
-                        correction.time())
-                .stream()
+        List<String> tasks = correction.tasks().stream().map(TaskId::toString).toList();
+        List<Decision> decisions = correction.kind() == LoggedCorrection.Kind.BOOKED_BY_HAND
+                ? Batches.list(session, ADJUSTMENTS, tasks, OrderCorrections::decision)
+                : Batches.list(session, DECISIONS, tasks, OrderCorrections::decision, action, correction.time());
+        Optional<Decision> latest = decisions.stream()
                 .filter(decision -> !taken.contains(decision.id()))
                 .max(Comparator.comparingLong(Decision::id));
         latest.ifPresent(decision -> taken.add(decision.id()));

@@ -10,6 +10,7 @@ import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.payment.LogRecord;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskIds;
 
 /**
  * A correction of a payment, as one record of its log tells it.
@@ -26,6 +27,7 @@ public record LoggedCorrection(
         VOIDED,
         REJECTED,
         RESTORED,
+        BOOKED_BY_HAND,
         /** A later event, or an answer about a hand booking, has changed an amount or an order. */
         FOLLOWED,
         /** The log cannot be read to its end. */
@@ -55,6 +57,7 @@ public record LoggedCorrection(
                                     .anyMatch(other -> other.eventId().equals(member.eventId())))
                     .map(Payment.Member::task)
                     .toList();
+            bookedByHand(fact, before, after, entries).ifPresent(found::add);
             kind(fact, wasVoided)
                     .filter(kind -> found.stream().noneMatch(earlier -> earlier.kind() == kind))
                     .ifPresent(kind -> found.add(new LoggedCorrection(
@@ -68,6 +71,24 @@ public record LoggedCorrection(
         return found.isEmpty() && entries.stream().anyMatch(Entry::isCorrection)
                 ? List.of(new LoggedCorrection(time, Kind.FOLLOWED, "", entries, List.of(), Optional.empty()))
                 : found;
+    }
+
+    /** Has the time of its task, because an upgrade logs an earlier adjustment long after it was made. */
+    private static Optional<LoggedCorrection> bookedByHand(
+            Fact fact, Payment before, Payment after, List<Entry> entries) {
+        List<Entry> own =
+                entries.stream().filter(entry -> fact.reports(entry.effect())).toList();
+        List<TaskId> tasks = after.members().stream()
+                .filter(member -> member.eventId().equals(fact.eventId()))
+                .map(Payment.Member::task)
+                .toList();
+        boolean isNew = before.facts().stream()
+                .noneMatch(old ->
+                        old.eventId().equals(fact.eventId()) && old.admission().state() != Fact.Admission.State.HELD);
+        return fact.isAdjustment() && isNew && !own.isEmpty() && !tasks.isEmpty()
+                ? Optional.of(new LoggedCorrection(
+                        TaskIds.instantOf(tasks.getFirst()), Kind.BOOKED_BY_HAND, "", own, tasks, Optional.empty()))
+                : Optional.empty();
     }
 
     /** Empty also for an event that only shares the void of another. */

@@ -35,9 +35,14 @@ public record Coverage(
         return lostWebhooks.detection();
     }
 
-    /** Providers publish a day's statement during the following day. */
+    /** The latest day whose statement must exist, since providers publish it during the following day. */
+    public static LocalDate dueDay(LocalDate today) {
+        return today.minusDays(2);
+    }
+
+    /** Says nothing about earlier days. */
     public boolean isCurrent(LocalDate today) {
-        return lastCompleteDay.filter(day -> !day.isBefore(today.minusDays(2))).isPresent();
+        return lastCompleteDay.filter(day -> !day.isBefore(dueDay(today))).isPresent();
     }
 
     /** How long a payment may stay unreconciled: until the month's end has passed if lost webhooks are found anyway. */

@@ -169,7 +169,7 @@ class NamedCauseTest {
                 "http",
                 "127.0.0.1",
                 runbooks.getFirst(),
-                List.of(new Header("Cookie", "tallygate-language=zh-Hans")),
+                List.of(new Header("Cookie", "tallygate-language=zh-Hans; tallygate-theme=dark")),
                 new byte[0],
                 "127.0.0.1");
         assertThat(gateway.node()
@@ -179,7 +179,7 @@ class NamedCauseTest {
                 .isInstanceOfSatisfying(
                         AdminResponse.Whole.class,
                         page -> assertThat(new String(page.http().body(), UTF_8))
-                                .contains("磁盘已满"));
+                                .contains("磁盘已满", "data-theme=\"dark\""));
 
         console.signIn();
         asRoot("RENAME TABLE user_session TO unreadable");

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import tallygate.callback.Sentence;
 import tallygate.gateway.reconcile.books.Coverage;
 
-/** The coverage of all accounts in a few sentences. It is good only if every account is reconciled up to date. */
+/** The coverage of all accounts in a few sentences. It is good only if every account has a recent complete day. */
 public record CoverageSummary(String tone, String title, String text) {
     /** Of each sentence. The list of accounts has them all. */
     private static final int NAMES_MAX = 5;
@@ -21,7 +21,11 @@ public record CoverageSummary(String tone, String title, String text) {
                 .anyMatch(account -> account.detection() == Coverage.Detection.NONE && !account.isCurrent(today));
         return new CoverageSummary(
                 isAtRisk ? "wait" : current > 0 && current == accounts.size() ? "good" : "",
-                context.text("reconciliation.current", current, accounts.size()),
+                context.text(
+                        "reconciliation.current",
+                        current,
+                        accounts.size(),
+                        Coverage.dueDay(today).toString()),
                 context.text(lostWebhooks(accounts)));
     }
 

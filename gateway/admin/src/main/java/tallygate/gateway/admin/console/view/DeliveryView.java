@@ -13,6 +13,7 @@ import tallygate.gateway.payment.Correction;
 import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.TaskEvent;
+import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskState;
 import tallygate.gateway.task.WaitReason;
@@ -45,6 +46,11 @@ public record DeliveryView(
     public Optional<String> correction(String order) {
         return target.filter(one -> isOn(order) && (one.canVoid() || one.canUndoVoid()))
                 .map(one -> one.canVoid() ? "void" : "undo-void");
+    }
+
+    /** The task that {@link #correction} names. */
+    public TaskId correctedTask() {
+        return target.map(Correction.Target::task).orElse(row.id());
     }
 
     /** Whether its payment can be corrected, and has not been moved away from this order. */

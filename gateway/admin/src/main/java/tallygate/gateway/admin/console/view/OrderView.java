@@ -44,6 +44,7 @@ public record OrderView(
             case VOIDED -> context.text("order.correction.voided");
             case REJECTED -> context.text("order.correction.rejected");
             case RESTORED -> context.text("order.correction.restored");
+            case BOOKED_BY_HAND -> context.text("order.correction.booked");
             case FOLLOWED -> context.text("order.correction.followed");
             case MISSING -> context.text("order.correction.missing");
         };

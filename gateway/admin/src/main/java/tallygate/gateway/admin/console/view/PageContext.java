@@ -60,7 +60,12 @@ public record PageContext(
      * @param name empty if not signed in
      */
     public record Reader(String name, Role role, User.Preferences preferences, ZoneId zone) {
-        static final Reader NOBODY = new Reader("", Role.VIEWER, User.Preferences.STANDARD, ZoneId.of("UTC"));
+        static final Reader NOBODY = nobody(User.Preferences.STANDARD.theme());
+
+        static Reader nobody(String theme) {
+            var preferences = new User.Preferences("", theme, User.Preferences.BROWSER_ZONE, true);
+            return new Reader("", Role.VIEWER, preferences, ZoneId.of("UTC"));
+        }
     }
 
     private static final SecureRandom RANDOM = new SecureRandom();

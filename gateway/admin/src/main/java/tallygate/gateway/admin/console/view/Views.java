@@ -62,7 +62,7 @@ public final class Views {
         if (!(caller instanceof Caller.SessionUser person)) {
             return new PageContext(
                     wantsChinese(request, Cookies.language(request).orElse("")),
-                    PageContext.Reader.NOBODY,
+                    Cookies.theme(request).map(PageContext.Reader::nobody).orElse(PageContext.Reader.NOBODY),
                     NOTHING_KNOWN,
                     "",
                     request.path(),
