@@ -8,13 +8,15 @@
 @param String action
 @param Optional<String> order
 @param String paid
+@param String overdrawn
 @param Correction.Preview preview
 @param boolean needsApproval
 !{boolean isUndo = action.equals("undo-void"); String title = context.text(order.isPresent() ? "ledger.assign" : isUndo ? "ledger.undo-void" : "ledger.void");}
 @template.layout(context = context, title = title, content = @`
-<div class="lead"><div><p class="crumb"><a href="/tasks/${task}/order">${context.text("common.order")}</a></p><h1>${title}</h1><p><bdi>${context.truncate(order.isPresent() ? context.text("effect.assign", task, order.get()) : context.text(isUndo ? "effect.undo-void" : "effect.void", task), 600)}</bdi></p></div></div>
+<div class="lead"><div><p class="crumb"><a href="/tasks/${task}/order?current=true">${context.text("common.order")}</a></p><h1>${title}</h1><p><bdi>${context.truncate(order.isPresent() ? context.text("effect.assign", task, order.get()) : context.text(isUndo ? "effect.undo-void" : "effect.void", task), 600)}</bdi></p></div></div>
 @if(!paid.isEmpty())<p class="say wait" role="status">${context.text("ledger.target-paid", paid)}</p>@endif
 @if(preview.entries().isEmpty() && !preview.standing().isEmpty() && preview.standing().stream().allMatch(entry -> order.equals(Optional.of(entry.order()))))<p class="say wait" role="status">${context.text("ledger.same-order")}</p>@endif
+@if(!overdrawn.isEmpty())<p class="say wait" role="status">${context.text("ledger.void-overdraws", overdrawn)}</p>@endif
 <div class="two"><div>
 @for(var part : List.of(Map.entry("ledger.booked-now", preview.standing()), Map.entry("ledger.new-entries", preview.entries())))
 <section class="card" aria-label="${context.text(part.getKey())}"><header><h2>${context.text(part.getKey())}</h2></header>
@@ -28,6 +30,6 @@
 @template.formFields(context)@if(order.isPresent())<input type="hidden" name="orderId" value="${order.get()}">@endif
 <label><span>${context.text(order.isPresent() ? "ledger.assign-reason" : isUndo ? "common.reason" : "ledger.void-reason")}</span><input class="full" name="reason" required maxlength="1000"></label>
 <p class="small soft">${context.text(needsApproval ? "ledger.needs-approval" : "ledger.takes-effect")}</p>
-<p class="line end"><a class="button" href="/tasks/${task}/order">${context.text("ledger.cancel")}</a><button class="main">${needsApproval ? context.text("ledger.request-approval") : title}</button></p>
+<p class="line end"><a class="button" href="/tasks/${task}/order?current=true">${context.text("ledger.cancel")}</a><button class="main">${needsApproval ? context.text("ledger.request-approval") : title}</button></p>
 </form></aside></div>
 `)

@@ -11,6 +11,7 @@
 @param PaymentList.Found found
 @param TaskList.Filters filters
 @param boolean isFiltered
+@param List<tallygate.gateway.admin.api.TaskView> events
 @param Set<String> undone
 @param java.util.function.ToIntFunction<String> reports
 @param List<String> askable
@@ -49,4 +50,5 @@
 @endif
 @if(found.next().isPresent())<p class="in line end"><a class="button" rel="next" href="${filters.with("after", found.next().get().text()).address("/payments")}">${context.text(text.isEmpty() && !isFiltered ? "common.next-page" : "payments.search-older")}</a></p>@endif
 </section>
+@if(!events.isEmpty())<section class="card" aria-labelledby="events"><header><h2 id="events">${context.text("payments.customer-events")}</h2></header>@template.tasktable(context, events, false)</section>@endif
 `)

@@ -50,16 +50,16 @@ public record CareConfig(
             Group.Branch.one("probe", ProbeConfig.GROUP));
 
     private record Probes(Optional<ProbeConfig> url, Optional<DatabaseProbeConfig> database) {
-        static Optional<Probes> from(Section probe) {
+        static Optional<Probes> from(Section probe, Optional<HandlerDatabaseConfig> ofHandler) {
             return Optional.of(
                     DatabaseProbeConfig.isWritten(probe)
-                            ? new Probes(Optional.empty(), DatabaseProbeConfig.from(probe))
+                            ? new Probes(Optional.empty(), DatabaseProbeConfig.from(probe, ofHandler))
                             : new Probes(ProbeConfig.from(probe), Optional.empty()));
         }
     }
 
-    static CareConfig from(Section route, boolean sendsOriginal) {
-        Optional<Probes> probes = route.optional("probe", Probes::from);
+    static CareConfig from(Section route, boolean sendsOriginal, Optional<HandlerDatabaseConfig> ofHandler) {
+        Optional<Probes> probes = route.optional("probe", probe -> Probes.from(probe, ofHandler));
         return new CareConfig(
                 route.value(PRIORITY),
                 route.value(CONCURRENCY_MIN),

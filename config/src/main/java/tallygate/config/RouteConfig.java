@@ -113,6 +113,15 @@ public record RouteConfig(
         return sendsOriginal(handler);
     }
 
+    /** Empty unless it has a local handler with a database. */
+    public Optional<HandlerDatabaseConfig> handlerDatabase() {
+        return databaseOf(handler);
+    }
+
+    private static Optional<HandlerDatabaseConfig> databaseOf(HandlerConfig handler) {
+        return handler instanceof LocalHandlerConfig local ? local.database() : Optional.empty();
+    }
+
     private static boolean sendsOriginal(HandlerConfig handler) {
         return handler instanceof HttpHandlerConfig http && http.format() == HttpHandlerConfig.Format.ORIGINAL;
     }
@@ -143,7 +152,7 @@ public record RouteConfig(
         boolean isSaga = handler.filter(sagas::isStartedBy).isPresent();
         Duration orderWait = section.optional(ORDER_WAIT, () -> isSaga ? SAGA_ORDER_WAIT : Duration.ZERO);
         Duration siblingWait = isSaga ? orderWait : section.optional(ORDER_WAIT).orElse(SIBLING_WAIT);
-        CareConfig care = CareConfig.from(section, isPlugin);
+        CareConfig care = CareConfig.from(section, isPlugin, handler.flatMap(RouteConfig::databaseOf));
         RetryConfig retry = section.one("retry", RetryConfig::from);
         EarlyConfig early = section.one("early", EarlyConfig::from);
         Map<String, BizTypeConfig> bizTypes =

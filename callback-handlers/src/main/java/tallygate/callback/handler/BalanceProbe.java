@@ -1,9 +1,10 @@
 package tallygate.callback.handler;
 
-import java.util.Collection;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import tallygate.callback.Answer;
 import tallygate.callback.Sentence;
@@ -13,6 +14,9 @@ public interface BalanceProbe extends OutcomeProbe {
     /** No order has this number. It fits an integer column too. */
     String NO_SUCH_ORDER = "2147483647";
 
+    /** The same for a column of UUIDs. */
+    String NO_SUCH_UUID = "00000000-0000-4000-8000-000000000000";
+
     /**
      * The answer to one question.
      *
@@ -20,8 +24,12 @@ public interface BalanceProbe extends OutcomeProbe {
      */
     record Reply(Optional<Answer> applied, ShopBalance balance) {}
 
-    /** Leaves out the orders that were not asked about, because the shop was slow or kept failing. */
-    Map<String, ShopBalance> balances(Collection<String> orders) throws InterruptedException;
+    /**
+     * Leaves out the orders that were not asked about, because the shop was slow or kept failing.
+     *
+     * @param orders each with the opening of its account, in the order in which to ask
+     */
+    Map<String, ShopBalance> balances(Map<String, Instant> orders) throws InterruptedException;
 
     /** Whether {@link #askWithBalances} says anything. A query on the shop's database knows only orders. */
     boolean knowsDeliveries();
@@ -42,17 +50,28 @@ public interface BalanceProbe extends OutcomeProbe {
      * and otherwise that the order is not to be checked.
      */
     default Map<String, ShopBalance> resolveNulls(Map<String, ShopBalance> balances) throws InterruptedException {
-        if (!balances.containsValue(new ShopBalance.Null())) {
-            return balances;
+        Map<String, ShopBalance> meanings = new HashMap<>();
+        Map<String, ShopBalance> resolved = new HashMap<>(balances);
+        for (Map.Entry<String, ShopBalance> balance : resolved.entrySet()) {
+            if (balance.getValue() instanceof ShopBalance.Null(boolean isSince)) {
+                String invented = balance.getKey().matches("\\p{XDigit}{8}(-?\\p{XDigit}{4}){3}-?\\p{XDigit}{12}")
+                        ? NO_SUCH_UUID
+                        : NO_SUCH_ORDER;
+                if (!meanings.containsKey(invented)) {
+                    meanings.put(invented, meaningOfNull(invented));
+                }
+                balance.setValue(Objects.requireNonNull(meanings.get(invented)).withSince(isSince));
+            }
         }
-        ShopBalance meaning = switch (balances(List.of(NO_SUCH_ORDER))
-                .getOrDefault(NO_SUCH_ORDER, new ShopBalance.Failed(Sentence.of("outcome.probe.no-invented")))) {
+        return resolved;
+    }
+
+    private ShopBalance meaningOfNull(String invented) throws InterruptedException {
+        return switch (balances(Map.of(invented, Instant.EPOCH))
+                .getOrDefault(invented, new ShopBalance.Failed(Sentence.of("outcome.probe.no-invented")))) {
             case ShopBalance.Null _ -> new ShopBalance.Amount(0);
             case ShopBalance.Amount _, ShopBalance.Unchecked _ -> new ShopBalance.Unchecked();
             case ShopBalance.Failed failed -> failed;
         };
-        Map<String, ShopBalance> resolved = new HashMap<>(balances);
-        resolved.replaceAll((_, balance) -> balance instanceof ShopBalance.Null ? meaning : balance);
-        return resolved;
     }
 }

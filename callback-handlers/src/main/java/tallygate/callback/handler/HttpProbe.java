@@ -8,8 +8,8 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +33,9 @@ import tallygate.signature.Header;
 
 /**
  * Asks a receiver over HTTP whether effects were applied. It posts
- * {@code {"questions":[{"taskId","idempotencyKey","bizType","bizId","eventId"}]}}, signed like a delivery, and expects
+ * {@code {"questions":[{"taskId","idempotencyKey","bizType","bizId","eventId","since"}]}}, signed like a delivery, and expects
  * {@code {"answers":[{"taskId","applied":true|false|null,"balanceMinor"}]}}, where the balance is optional. A null
- * may come with {@code "otherName":true}.
+ * may come with {@code "otherName":true}. An answer repeats {@code since} if its balance leaves out earlier money.
  */
 public final class HttpProbe implements BalanceProbe, OutcomeProbe {
     private static final Logger log = LoggerFactory.getLogger(HttpProbe.class);
@@ -95,10 +95,10 @@ public final class HttpProbe implements BalanceProbe, OutcomeProbe {
     }
 
     @Override
-    public Map<String, ShopBalance> balances(Collection<String> orders) throws InterruptedException {
+    public Map<String, ShopBalance> balances(Map<String, Instant> orders) throws InterruptedException {
         List<Question> questions = new ArrayList<>();
-        orders.forEach(order ->
-                questions.add(new Question(questions.size() + 1L, NO_DELIVERY, "payment", order, NO_DELIVERY)));
+        orders.forEach((order, since) ->
+                questions.add(new Question(questions.size() + 1L, NO_DELIVERY, "payment", order, NO_DELIVERY, since)));
         if (questions.isEmpty()) {
             return Map.of();
         }
@@ -173,6 +173,7 @@ public final class HttpProbe implements BalanceProbe, OutcomeProbe {
                 json.writeStringField("bizType", question.bizType());
                 json.writeStringField("bizId", question.bizId());
                 json.writeStringField("eventId", question.eventId());
+                json.writeStringField("since", question.since().toString());
                 json.writeEndObject();
             }
             json.writeEndArray();
@@ -184,8 +185,8 @@ public final class HttpProbe implements BalanceProbe, OutcomeProbe {
     }
 
     private Response read(byte[] body, List<Question> questions) {
-        Map<String, Long> asked = new HashMap<>();
-        questions.forEach(question -> asked.put(Long.toString(question.taskId()), question.taskId()));
+        Map<String, Question> asked = new HashMap<>();
+        questions.forEach(question -> asked.put(Long.toString(question.taskId()), question));
         try {
             Map<Long, Reply> answers = new HashMap<>();
             if (JsonReader.read(new String(body, StandardCharsets.UTF_8)) instanceof JsonValue.Fields(var fields)
@@ -202,7 +203,7 @@ public final class HttpProbe implements BalanceProbe, OutcomeProbe {
     }
 
     /** Conflicting results for one task count as unknown. */
-    private static void addAnswer(JsonValue item, Map<String, Long> asked, Map<Long, Reply> to) {
+    private static void addAnswer(JsonValue item, Map<String, Question> asked, Map<Long, Reply> to) {
         if (item instanceof JsonValue.Fields(var fields)
                 && fields.get("taskId") instanceof JsonValue.Text(String id)
                 && asked.containsKey(id)) {
@@ -217,7 +218,9 @@ public final class HttpProbe implements BalanceProbe, OutcomeProbe {
                 case JsonValue.Nothing _ -> new ShopBalance.Null();
                 case JsonValue value -> ShopBalance.parse(value.scalar());
             };
-            to.merge(asked.get(id), new Reply(applied, balance), HttpProbe::merge);
+            Question question = asked.get(id);
+            boolean isSince = new JsonValue.Text(question.since().toString()).equals(fields.get("since"));
+            to.merge(question.taskId(), new Reply(applied, balance.withSince(isSince)), HttpProbe::merge);
         }
     }
 

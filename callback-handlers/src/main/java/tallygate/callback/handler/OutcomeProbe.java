@@ -1,5 +1,6 @@
 package tallygate.callback.handler;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -18,8 +19,12 @@ public interface OutcomeProbe extends AutoCloseable {
         OTHER_NAME
     }
 
-    /** Identifies an effect by the idempotency key of its deliveries. */
-    record Question(long taskId, String idempotencyKey, String bizType, String bizId, String eventId) {}
+    /**
+     * Identifies an effect by the idempotency key of its deliveries.
+     *
+     * @param since the account's opening, from which a balance may be counted
+     */
+    record Question(long taskId, String idempotencyKey, String bizType, String bizId, String eventId, Instant since) {}
 
     /**
      * @param questions 1..{@link #BATCH_MAX}

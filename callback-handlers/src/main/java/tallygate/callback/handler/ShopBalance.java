@@ -5,17 +5,37 @@ import tallygate.callback.Sentence;
 
 /** What a shop says that it has booked for one order. */
 public sealed interface ShopBalance {
-    /** In minor units. */
-    record Amount(long minor) implements ShopBalance {}
+    /**
+     * In minor units.
+     *
+     * @param isSince it leaves out the money from before the time that the question gave
+     */
+    record Amount(long minor, boolean isSince) implements ShopBalance {
+        public Amount(long minor) {
+            this(minor, false);
+        }
+    }
 
     /** SQL's NULL or JSON's null. {@link BalanceProbe#resolveNulls} finds out what it means. */
-    record Null() implements ShopBalance {}
+    record Null(boolean isSince) implements ShopBalance {
+        public Null() {
+            this(false);
+        }
+    }
 
     /** The shop does not want this order checked, or gives no balances at all. */
     record Unchecked() implements ShopBalance {}
 
     /** No answer. It never counts as 0. */
     record Failed(Sentence error) implements ShopBalance {}
+
+    default ShopBalance withSince(boolean isSince) {
+        return switch (this) {
+            case Amount amount -> new Amount(amount.minor(), isSince);
+            case Null _ -> new Null(isSince);
+            case Unchecked _, Failed _ -> this;
+        };
+    }
 
     /** The error does not quote the text, since a wrong column may hold a customer's data. */
     static ShopBalance parse(String number) {

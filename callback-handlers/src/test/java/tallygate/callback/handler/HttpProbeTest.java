@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,8 @@ class HttpProbeTest {
     }
 
     private static OutcomeProbe.Question question(long id) {
-        return new OutcomeProbe.Question(id, "shop:paid:pi_" + id, "payment", "order-" + id, "evt_" + id);
+        return new OutcomeProbe.Question(
+                id, "shop:paid:pi_" + id, "payment", "order-" + id, "evt_" + id, Instant.EPOCH);
     }
 
     private Receiver receiver(Function<Receiver.Got, Receiver.Answer> behaviour) {
@@ -75,7 +77,8 @@ class HttpProbeTest {
         Receiver shop = receiver(_ -> ok("{\"answers\":[{\"taskId\":\"1\"" + field + "}]}"));
         try (var probe = new HttpProbe(
                 new HttpProbe.Settings(shop.url("/probe"), NEVER_REACHED, List.of(), ClientOptions.DEFAULT), TOOLS)) {
-            Map<String, ShopBalance> balances = probe.balances(List.of("A", "B"));
+            Map<String, ShopBalance> balances =
+                    probe.balances(new TreeMap<>(Map.of("A", Instant.EPOCH, "B", Instant.EPOCH)));
 
             assertThat(balances.get("A")).asString().contains(expected);
             assertThat(balances.get("B")).isInstanceOf(ShopBalance.Failed.class);

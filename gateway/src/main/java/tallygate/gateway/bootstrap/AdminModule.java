@@ -63,6 +63,7 @@ import tallygate.gateway.admin.api.ResponseFormsApi;
 import tallygate.gateway.admin.api.SagasApi;
 import tallygate.gateway.admin.api.SearchApi;
 import tallygate.gateway.admin.api.ShopApi;
+import tallygate.gateway.admin.api.ShopComparisonApi;
 import tallygate.gateway.admin.api.ShopRole;
 import tallygate.gateway.admin.api.StatementsApi;
 import tallygate.gateway.admin.api.SystemApi;
@@ -95,6 +96,7 @@ import tallygate.gateway.admin.console.ReleasePages;
 import tallygate.gateway.admin.console.RequestPages;
 import tallygate.gateway.admin.console.RouteStatusReader;
 import tallygate.gateway.admin.console.SagaPages;
+import tallygate.gateway.admin.console.ShopComparisonPage;
 import tallygate.gateway.admin.console.StatementPages;
 import tallygate.gateway.admin.console.SystemPages;
 import tallygate.gateway.admin.console.TaskPages;
@@ -396,7 +398,8 @@ public final class AdminModule {
         routes.addAll(new DeliveryActions(stores.admin(), operations, tasks, stores.discrepancies()).routes());
         routes.addAll(payments.routes());
         routes.addAll(
-                new PaymentListPages(views, stores.paymentList(), payments, asking, taskPages::namesATask).routes());
+                new PaymentListPages(views, stores.paymentList(), payments, asking, operations, taskPages::namesATask)
+                        .routes());
         routes.addAll(asking.routes());
         routes.addAll(new OrderQueryPages(views, asking).routes());
         routes.addAll(new RequestPages(
@@ -448,6 +451,9 @@ public final class AdminModule {
         var submissions = new TaskSubmissionService(
                 stores.shopIntake(ids), ids, () -> config().routes().keySet());
         routes.addAll(new ShopApi(submissions, results, stores.arrivals(), stores.shop(), shopRole()).routes());
+        ShopComparisonApi comparisons = reconciliation.shopComparisons();
+        routes.addAll(comparisons.routes());
+        routes.addAll(new ShopComparisonPage(views, comparisons, runtime.nanos()).routes());
         routes.addAll(new LanesApi(
                         stores.lanes(),
                         stores.nodes(),

@@ -217,6 +217,8 @@ public final class Gateway {
                 loaded.config().work().lease(),
                 WorkRouteFactory.tuning(loaded.config().work()),
                 workRoutes(loaded.config(), bindings));
+        var reconciliation =
+                new ReconciliationFactory(this::currentConfig, this::bindings, stores, node::newId, runtime);
         var orders = new OrderProbes(
                 stores.orderProbes(), stores.admin(), stores.discrepancies(), stores.stuckEntries(), runtime);
         var probe = new OutcomeProbeJob(
@@ -224,8 +226,8 @@ public final class Gateway {
                 stores.admin(),
                 stores.discrepancies(),
                 Optional.of(orders),
-                Optional.of(
-                        new BalanceProbes(stores.balances(bookingContext), stores.admin(), bookingContext, runtime)),
+                Optional.of(new BalanceProbes(
+                        stores.balances(bookingContext), stores.admin(), reconciliation.balanceContext(), runtime)),
                 work.tuning().probe(),
                 runtime);
         Worker started = Worker.of(stores.work(), stores.lanes(), stores.admin(), probe, work, runtime);
@@ -248,7 +250,7 @@ public final class Gateway {
         var jobs = new MaintenanceJobs(
                 stores,
                 this::currentConfig,
-                new ReconciliationFactory(this::currentConfig, this::bindings, stores, node::newId, runtime),
+                reconciliation,
                 new ConfiguredAccounts(this::currentConfig, this::bindings),
                 runtime);
         maintenance = jobs;
@@ -454,7 +456,12 @@ public final class Gateway {
         return confirmations.addRoutes(
                 PaymentModule.prepared(
                         ForwardingFactory.wrap(
-                                WorkRouteFactory.of(config.routes(), tools, route -> inProcessHandler(route, config)),
+                                WorkRouteFactory.of(
+                                        config.routes(),
+                                        tools,
+                                        route -> inProcessHandler(route, config),
+                                        database ->
+                                                DatabaseSource.withEmbeddedSchema(database, config, stores.settings())),
                                 config,
                                 intake::endpoint,
                                 ForwardingFactory.Stores.of(stores),

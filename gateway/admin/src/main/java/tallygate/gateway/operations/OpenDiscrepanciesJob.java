@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import tallygate.callback.Sentence;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.gateway.alert.Alert;
@@ -24,6 +25,9 @@ import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.ledger.Money;
+import tallygate.gateway.probe.BalanceResult;
+import tallygate.gateway.probe.ComparisonSummary;
+import tallygate.gateway.probe.OrderComparison;
 import tallygate.gateway.response.FormReport;
 import tallygate.gateway.response.Responder;
 import tallygate.gateway.text.ErrorText;
@@ -127,6 +131,7 @@ public final class OpenDiscrepanciesJob {
         String order =
                 affected.isEmpty() ? finding.bizId() : affected.getFirst().order();
         boolean mayBeMore = isPartial || (responder.isPresent() && affected.size() >= FormReport.LISTED_MAX);
+        Optional<Sentence> alike = alike(newestFirst);
         Alert part = whole.withFact("discrepancy", Long.toString(newest.id()))
                 .withFact(
                         responder.isPresent() ? "route" : "account",
@@ -138,11 +143,12 @@ public final class OpenDiscrepanciesJob {
                 .withText("topic", language -> nameOf(finding.kind(), language))
                 .withText(
                         "description",
-                        language -> new IncidentWording(language)
-                                .text(
-                                        "discrepancy",
-                                        Long.toString(newest.id()),
-                                        finding.sentence().in(language)))
+                        language -> alike.map(text -> text.in(language))
+                                .orElseGet(() -> new IncidentWording(language)
+                                        .text(
+                                                "discrepancy",
+                                                Long.toString(newest.id()),
+                                                finding.sentence().in(language))))
                 .began(Optional.of(newestFirst.getLast().openedAt()));
         if (finding.kind().equals(DiscrepancyKind.PAID_BUT_UNDONE.code())) {
             for (AlertKind cause : List.of(AlertKind.PARTICIPANT_FAILING, AlertKind.SAGA_ROLLED_BACK)) {
@@ -150,6 +156,20 @@ public final class OpenDiscrepanciesJob {
             }
         }
         return part;
+    }
+
+    /** What several of a shop's differing orders have in common, which says more than the advice about one of them. */
+    private static Optional<Sentence> alike(List<DiscrepancyRow> rows) {
+        List<OrderComparison> orders = rows.stream()
+                .map(DiscrepancyRow::finding)
+                .filter(finding -> finding.kind().equals(DiscrepancyKind.SHOP_DIFFERS.code()))
+                .map(finding -> OrderComparison.of(
+                        ErrorText.of(finding.bizId(), ORDER_LENGTH_MAX),
+                        BalanceResult.DIFFERS,
+                        new Money(finding.oursMinor().orElse(0), finding.currency()),
+                        finding.theirsMinor().orElse(0)))
+                .toList();
+        return new ComparisonSummary().add(orders).patterns().stream().reduce(Sentence::then);
     }
 
     /** @param movement equal for deliveries that report the same money */

@@ -25,6 +25,9 @@ public interface OperationsStore {
 
     FoundTasks search(TaskSearch search);
 
+    /** The latest events of a customer, by id or e-mail address, newest first. They need no order, and need not be sent. */
+    List<TaskRow> ofCustomer(String customer);
+
     /**
      * The fields of a failed task that grouping needs.
      *

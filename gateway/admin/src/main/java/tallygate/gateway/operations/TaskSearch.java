@@ -10,7 +10,7 @@ import tallygate.gateway.task.TaskStatus;
  * A task search. Results are sorted by last change if a status is given, otherwise by arrival. With both a status and a
  * time range, the cheaper order is used.
  *
- * @param text an order, event, task or provider transaction id, exactly; the other filters do not apply then
+ * @param text an order, event, task or provider transaction id, exactly, or else a customer; the other filters do not apply then
  * @param sources accounts whose event ids are looked through for the text
  * @param after cursor of the page before
  * @param limit 1..500

@@ -1,6 +1,6 @@
 package tallygate.gateway.local;
 
-import java.util.Collection;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -8,21 +8,33 @@ import tallygate.callback.Answer;
 import tallygate.callback.handler.BalanceProbe;
 import tallygate.callback.handler.ShopBalance;
 import tallygate.config.DatabaseProbeConfig;
+import tallygate.config.HandlerDatabaseConfig;
 
 /** Asks the shop's database for the balance of an order. */
 public final class DatabaseBalanceProbe implements BalanceProbe {
     private final DatabaseProbeConfig config;
     private final ShopQuery<ShopBalance> query;
 
-    /** @throws IllegalArgumentException if no driver takes the URL */
-    public DatabaseBalanceProbe(String route, DatabaseProbeConfig config, LongSupplier nanos) {
+    /**
+     * @param database the configured one, with the address of the embedded server if it names none
+     * @throws IllegalArgumentException if no driver takes the URL
+     */
+    public DatabaseBalanceProbe(
+            String route, DatabaseProbeConfig config, HandlerDatabaseConfig database, LongSupplier nanos) {
+        boolean isSince = config.parameters().contains(DatabaseProbeConfig.Parameter.SINCE);
         this.config = config;
-        this.query = new ShopQuery<>(route, config, nanos, ProbeResult::readBalance, ShopBalance.Failed::new);
+        this.query = new ShopQuery<>(
+                route,
+                config,
+                database,
+                nanos,
+                (statement, order) -> ProbeResult.readBalance(statement, order).withSince(isSince),
+                ShopBalance.Failed::new);
     }
 
     @Override
-    public Map<String, ShopBalance> balances(Collection<String> orders) {
-        return query.askAbout(orders);
+    public Map<String, ShopBalance> balances(Map<String, Instant> orders) {
+        return query.askAbout(orders.keySet(), order -> orders.getOrDefault(order, Instant.EPOCH));
     }
 
     /** One query on a connection of its own, for commands. */
@@ -42,7 +54,7 @@ public final class DatabaseBalanceProbe implements BalanceProbe {
 
     @Override
     public String digest() {
-        return query.digest();
+        return ShopQuery.digest(config);
     }
 
     @Override

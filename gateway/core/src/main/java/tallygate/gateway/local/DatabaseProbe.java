@@ -1,5 +1,6 @@
 package tallygate.gateway.local;
 
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -18,7 +19,12 @@ public final class DatabaseProbe implements OrderQuery {
     public DatabaseProbe(String route, DatabaseProbeConfig config, LongSupplier nanos) {
         this.config = config;
         this.query = new ShopQuery<>(
-                route, config, nanos, ProbeResult::read, error -> new Reply(Answer.UNKNOWN, error, false));
+                route,
+                config,
+                config.database(),
+                nanos,
+                ProbeResult::read,
+                error -> new Reply(Answer.UNKNOWN, error, false));
     }
 
     @Override
@@ -33,12 +39,12 @@ public final class DatabaseProbe implements OrderQuery {
 
     @Override
     public String digest() {
-        return query.digest();
+        return ShopQuery.digest(config);
     }
 
     @Override
     public Map<String, Reply> askAbout(Collection<String> orders) {
-        return query.askAbout(orders);
+        return query.askAbout(orders, _ -> Instant.EPOCH);
     }
 
     /** One query on a connection of its own, for commands. */

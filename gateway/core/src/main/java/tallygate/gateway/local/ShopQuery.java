@@ -6,6 +6,8 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import tallygate.callback.Cause;
 import tallygate.callback.Sentence;
+import tallygate.callback.provider.read.Times;
 import tallygate.config.DatabaseProbeConfig;
 import tallygate.config.HandlerDatabaseConfig;
 import tallygate.config.value.Secret;
@@ -46,9 +49,11 @@ public final class ShopQuery<T> implements AutoCloseable {
     private static final Duration LOGIN_MAX = Duration.ofSeconds(5);
 
     private static final int ERRORS_PER_RUN_MAX = 3;
+    private static final String POSTGRESQL = "jdbc:postgresql:";
 
     private final String route;
     private final DatabaseProbeConfig config;
+    private final List<DatabaseProbeConfig.Parameter> parameters;
     private final String url;
     private final HandlerDatabaseConfig settings;
     private final LongSupplier nanos;
@@ -58,12 +63,14 @@ public final class ShopQuery<T> implements AutoCloseable {
     private boolean isClosed;
 
     /**
+     * @param given the configured database, with the address of the embedded server if it names none
      * @param failed makes the answer that stands for an error
      * @throws IllegalArgumentException if no driver takes the URL
      */
     ShopQuery(
             String route,
             DatabaseProbeConfig config,
+            HandlerDatabaseConfig given,
             LongSupplier nanos,
             Reader<T> reader,
             Function<Sentence, T> failed) {
@@ -71,32 +78,34 @@ public final class ShopQuery<T> implements AutoCloseable {
         this.failed = failed;
         this.route = route;
         this.config = config;
+        this.parameters = config.parameters();
         this.nanos = nanos;
         try {
-            this.url = HandlerDatabase.url(config.database());
+            this.url = HandlerDatabase.url(given);
         } catch (HandlerSetupException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
-        HandlerDatabaseConfig given = config.database();
+
         this.settings = new HandlerDatabaseConfig(
                 Optional.of(new Secret(withUntypedText(url))), given.username(), given.password(), given.poolSize());
     }
 
     /** Lets PostgreSQL compare the order number with a numeric column, as MySQL does. */
     private static String withUntypedText(String url) {
-        return url.startsWith("jdbc:postgresql:") && !url.contains("stringtype=")
+        return url.startsWith(POSTGRESQL) && !url.contains("stringtype=")
                 ? url + (url.contains("?") ? "&" : "?") + "stringtype=unspecified"
                 : url;
     }
 
-    /** Changes with the query and with its database. */
-    String digest() {
+    /** Changes with the query and with its database, but not with the port of the embedded server. */
+    public static String digest(DatabaseProbeConfig config) {
+        String url = config.database().url().map(Secret::reveal).orElse("");
         return HashAlgorithm.SHA256.hex(
                 (url + (config.asksBalance() ? "\nbalance\n" : "\n") + config.sql()).getBytes(StandardCharsets.UTF_8));
     }
 
     /** Leaves out the orders that were not asked about, because the database was slow or kept failing. */
-    Map<String, T> askAbout(Collection<String> orders) {
+    Map<String, T> askAbout(Collection<String> orders, Function<String, Instant> since) {
         Map<String, T> replies = new LinkedHashMap<>();
         if (orders.isEmpty()) {
             return replies;
@@ -110,7 +119,7 @@ public final class ShopQuery<T> implements AutoCloseable {
                     break;
                 }
                 try {
-                    replies.put(order, run(query, order));
+                    replies.put(order, run(query, order, since.apply(order)));
                 } catch (SQLException e) {
                     replies.put(order, failure(e));
                     errors = e instanceof SQLTimeoutException ? ERRORS_PER_RUN_MAX : errors + 1;
@@ -130,7 +139,7 @@ public final class ShopQuery<T> implements AutoCloseable {
     /** @param isUnreachable it has no answer because the database does not respond */
     public record Checked<T>(T reply, boolean isUnreachable) {}
 
-    /** One query on a connection of its own, for commands. */
+    /** One query on a connection of its own, for commands. It counts all of the order's money. */
     Checked<T> check(String order) {
         Duration limit = config.timeout().plus(LOGIN_MAX);
         var query = new FutureTask<>(() -> connectAndRun(order));
@@ -156,7 +165,7 @@ public final class ShopQuery<T> implements AutoCloseable {
         try (Connection connection = HandlerDatabase.connect(settings)) {
             connection.setAutoCommit(false);
             try (PreparedStatement query = prepare(connection)) {
-                return new Checked<>(run(query, order), false);
+                return new Checked<>(run(query, order, Instant.EPOCH), false);
             }
         } catch (SQLException e) {
             // Class 08: no connection. 57: cancelled. MySQL's driver has no state for a timeout.
@@ -176,10 +185,13 @@ public final class ShopQuery<T> implements AutoCloseable {
         return query;
     }
 
-    private T run(PreparedStatement query, String order) throws SQLException {
-        int parameters = config.parameters();
-        for (int index = 1; index <= parameters; index++) {
-            query.setString(index, order);
+    private T run(PreparedStatement query, String order, Instant since) throws SQLException {
+        // PostgreSQL would read a time without an offset in the session's zone. MariaDB takes no offset.
+        String time =
+                Times.text(since, Times.DASHED_SECONDS, ZoneOffset.UTC) + (url.startsWith(POSTGRESQL) ? "+00" : "");
+        int index = 1;
+        for (DatabaseProbeConfig.Parameter parameter : parameters) {
+            query.setString(index++, parameter == DatabaseProbeConfig.Parameter.SINCE ? time : order);
         }
         return reader.read(query, order);
     }
@@ -194,7 +206,7 @@ public final class ShopQuery<T> implements AutoCloseable {
         Throwable cause = error.getCause() instanceof SQLException wrapped ? wrapped : error;
         String text = Objects.toString(cause.getMessage(), cause.toString());
         for (String secret :
-                List.of(url, config.database().password().map(Secret::reveal).orElse(""))) {
+                List.of(url, settings.password().map(Secret::reveal).orElse(""))) {
             text = secret.length() > 4 ? text.replace(secret, "•••") : text;
         }
         return text.lines().findFirst().orElse("");

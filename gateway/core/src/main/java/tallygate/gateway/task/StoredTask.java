@@ -64,11 +64,15 @@ public sealed interface StoredTask permits LeasedTask, TaskRow {
 
     /** Whether the event reports or announces that real money has come or gone, or is a correction of that. */
     default boolean movesLiveMoney() {
+        return movesMoney() && !payment().event().isTest();
+    }
+
+    /** The same, but also for a test event. */
+    default boolean movesMoney() {
         boolean hasSign = EffectKeys.kind("account:" + payment().ledger().effect())
                 .filter(kind -> kind.sign() != 0)
                 .isPresent();
-        return (hasSign || payment().event().announcesMoney())
-                && !payment().event().isTest();
+        return hasSign || payment().event().announcesMoney();
     }
 
     default int retryCount() {

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.StubReceiver;
 import tallygate.gateway.stepped.badday.Console;
@@ -47,9 +50,23 @@ class AnswerFlowTest {
     private StripeShop shop;
     private Console console;
     private LocalDate day;
+    private ApprovalStore approvals;
 
     private void start(String route) throws Exception {
-        gateway = new SteppedGateway(folder, CONFIG.formatted(route));
+        startWith(CONFIG.formatted(route));
+    }
+
+    private void startWithApprovals() throws Exception {
+        startWith(CONFIG.formatted("").replace("approvals: off\n", ""));
+        approvals = shop.approvals();
+    }
+
+    private ApprovalStore.Outcome approve(long request) throws Exception {
+        return approvals.decide(request, true, new Actor("approver", "test"), "");
+    }
+
+    private void startWith(String config) throws Exception {
+        gateway = new SteppedGateway(folder, config);
         shop = new StripeShop(gateway);
         day = LocalDate.ofInstant(gateway.now(), ZoneOffset.UTC).plusDays(2);
         gateway.assumeSwitched().skip(Duration.ofDays(4));
@@ -146,11 +163,82 @@ class AnswerFlowTest {
         reconcile("A 45.00");
         press(page("callback-missing"), "The shop has this payment");
 
+        assertThat(gateway.get("/statements/certificates/" + day + "/shop").body())
+                .contains("\"accepted\"");
         press(page("callback-missing"), "The shop does not have it after all");
+        assertThat(gateway.get("/statements/certificates/" + day + "/shop").body())
+                .doesNotContain(": \"accepted\"")
+                .contains("\"complete\" : false");
         press(page("callback-missing"), "The shop lacks this: deliver it");
 
         assertThat(received()).isEqualTo(Map.of("A", 4500L));
         assertThat(open()).isEmpty();
+    }
+
+    /** The second would exceed the payment, or be held as a possible duplicate, and its approver was told neither. */
+    @ParameterizedTest
+    @CsvSource({
+        "30 --reference re_a, 25 --reference re_b, 1000, 0",
+        "30 --reference re_a, 25 --reference re_b, 1000, 10",
+        "10, 10, 3000, 0"
+    })
+    void aRequestForARefundIsOutdatedIfAnotherChangesWhatItWouldDo(
+            String first, String second, long net, int secondsBetween) throws Exception {
+        startWithApprovals();
+        shop.checkout("A", 4000);
+        for (String refund : List.of(first, second)) {
+            String command =
+                    "ledger adjust --endpoint shop --order A --kind refunded --currency EUR --reason lost --amount "
+                            + refund;
+            assertThat(gateway.command(command.split(" ")).exit()).isZero();
+        }
+
+        assertThat(approve(1)).isEqualTo(ApprovalStore.Outcome.DONE);
+        if (secondsBetween > 0) {
+            gateway.advance(ofSeconds(secondsBetween));
+        }
+        assertThat(approve(2)).isEqualTo(ApprovalStore.Outcome.OVERTAKEN);
+
+        gateway.advance(ofSeconds(10));
+        assertThat(received()).isEqualTo(Map.of("A", net));
+    }
+
+    @Test
+    void aRequestToDeliverAMissingPaymentIsOutdatedByItsWebhook() throws Exception {
+        startWithApprovals();
+        reconcile("A 45.00");
+        console.signIn();
+        console.confirm();
+        console.submit(page("callback-missing"), "The shop lacks this: deliver it", "reason=checked");
+
+        String event = """
+            {"id":"evt_A","type":"payment_intent.succeeded","livemode":true,"created":%d,
+             "data":{"object":{"id":"pi_A","amount_received":4500,"currency":"eur","metadata":{"order_id":"A"}}}}
+            """;
+        assertThat(gateway.stripe("shop", event.formatted(gateway.now().getEpochSecond())))
+                .isEqualTo(200);
+
+        gateway.runUntilIdle();
+        assertThat(open()).containsExactly("callback-missing");
+        assertThat(approve(1)).isEqualTo(ApprovalStore.Outcome.OVERTAKEN);
+    }
+
+    @Test
+    void aVoidSaysThatARefundWouldStay() throws Exception {
+        start("");
+        shop.checkout("A", 5000);
+        shop.refund("A", "re_1", 700);
+        String payment = gateway.column("SELECT id FROM async_task WHERE effect_key LIKE '%:paid:%'")
+                .getFirst();
+        console.signIn();
+        console.confirm();
+
+        assertThat(Console.text(console.get("/tasks/" + payment + "/correction?action=void")
+                        .body()))
+                .containsPattern("Afterwards the order has EUR .7\\.00");
+        assertThat(console.get("/tasks/" + shop.task("refund_re_1") + "/correction?action=void")
+                        .body())
+                .doesNotContain("Afterwards");
     }
 
     private void resolveAFailedPayment() throws Exception {
@@ -472,6 +560,14 @@ class AnswerFlowTest {
         press("/tasks/" + moved + "/correction?action=void", "Void event");
         assertThat(order("C")).containsOnlyOnce("/tasks/" + moved + "/correction?action=undo-void");
         assertThat(received().values()).allMatch(net -> net == 0);
+
+        press("/tasks/" + moved + "/correction?action=undo-void", "Undo the void");
+        long undo = gateway.number("SELECT MAX(id) FROM approval");
+        assertThat(console.get("/approvals/" + undo).body())
+                .doesNotContain("Order: B")
+                .contains("/tasks/" + moved + "/order?current=true");
+        assertThat(console.get("/tasks/" + moved + "/order?current=true").body())
+                .contains("<title>Order C");
     }
 
     @Test

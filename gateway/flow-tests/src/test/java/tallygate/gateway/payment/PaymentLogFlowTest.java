@@ -301,7 +301,7 @@ class PaymentLogFlowTest {
         for (String page : List.of("/order?orderId=B", "/payments")) {
             assertThat(gateway.get(page).body())
                     .contains("its record is damaged")
-                    .doesNotContainPattern("sent to no route</(h2|span)");
+                    .doesNotContainPattern("delivered to no route</(h2|span)");
         }
         shop.approved("ledger", "rebuild", "shop:pi_A");
         assertBooks(Map.of("B", 3800L));

@@ -12,9 +12,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -717,8 +719,9 @@ abstract class HandlerDatabaseContract {
         var database =
                 new HandlerDatabaseConfig(Optional.of(new Secret(server.url())), Optional.empty(), Optional.empty(), 1);
         var config = new DatabaseProbeConfig(database, sql, Duration.ofMinutes(1), Duration.ofSeconds(1), 10, true);
-        try (var probe = new DatabaseBalanceProbe("shop", config, System::nanoTime)) {
-            return probe.resolveNulls(probe.balances(List.of(order))).get(order);
+        try (var probe = new DatabaseBalanceProbe("shop", config, database, System::nanoTime)) {
+            return probe.resolveNulls(probe.balances(Map.of(order, Instant.parse("2026-03-01T12:00:00Z"))))
+                    .get(order);
         }
     }
 
@@ -814,6 +817,30 @@ abstract class HandlerDatabaseContract {
 
             assertThat(probe("SELECT 1 FROM booked WHERE order_no = ?", "A").answer())
                     .isEqualTo(Answer.UNKNOWN);
+        }
+    }
+
+    @Test
+    void aProbeReadsTheBalanceOfAUuidSinceTheOpening() throws Exception {
+        String order = "1c9a1f00-52f1-4c3e-9b7a-0d6f1e2a3b4c";
+        boolean hasUuids;
+        try (Connection connection = transaction()) {
+            hasUuids = server.keyType().equals("BYTEA")
+                    || connection.getMetaData().getDatabaseProductVersion().contains("MariaDB");
+        }
+        execute("CREATE TABLE moves (order_no " + (hasUuids ? "UUID" : "CHAR(36)")
+                + ", amount BIGINT, booked_at TIMESTAMP)");
+        try {
+            execute(
+                    "INSERT INTO moves VALUES ('%1$s', 900, '2026-03-01 11:59:59'), ('%1$s', 500, '2026-03-01 12:00:00')"
+                            .formatted(order));
+            String sum = "SELECT SUM(amount) FROM moves WHERE order_no = ?";
+
+            assertThat(balance(sum, order)).isEqualTo(new ShopBalance.Amount(1400));
+            assertThat(balance(sum, order.replace('1', '2'))).isEqualTo(new ShopBalance.Amount(0));
+            assertThat(balance(sum + " AND booked_at >= :since", order)).isEqualTo(new ShopBalance.Amount(500, true));
+        } finally {
+            execute("DROP TABLE moves");
         }
     }
 }

@@ -143,7 +143,7 @@ class PluginFlowTest {
             {"id":"ch_A","object":"charge","payment_intent":"pi_A","amount":5000,"amount_refunded":%d,"captured":true,"currency":"usd"}\
             """;
         send("earlier", "charge.refunded", charge.formatted(300));
-        assertThat(gateway.get("/order?orderId=A").body()).contains("sent to no route");
+        assertThat(gateway.get("/order?orderId=A").body()).contains("delivered to no route");
 
         gateway.receiver().respond("/hook", 502);
         send("total", "charge.refunded", charge.formatted(1500));

@@ -32,9 +32,8 @@ public final class ProvidersOrders {
                 .collect(Collectors.toSet());
         // An additional route can forward an event that is still held on the main one.
         this.decided = assigned.isEmpty() ? Map.of() : orders(facts, fact -> !fact.isVoided());
-        // A renewal that names no order is found by its subscription, whichever order an earlier period had. A void
-        // does
-        // not change the order on which the shop has the payment.
+        // A renewal that names no order is found by its subscription, whichever order an earlier period had.
+        // A void does not change the order on which the shop has the payment.
         Subscriptions.periods(facts).forEach(period -> named.putAll(orders(period, ProvidersOrders::isOfProvider)));
     }
 

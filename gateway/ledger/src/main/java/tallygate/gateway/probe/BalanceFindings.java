@@ -7,6 +7,7 @@ import java.util.stream.LongStream;
 import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
+import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.task.TaskId;
 
@@ -16,11 +17,8 @@ final class BalanceFindings {
 
     /** @param open the discrepancy that is to be updated; otherwise the finding is a new one */
     static DiscrepancyFinding of(
-            String route,
-            String order,
-            LedgerSum.Known sum,
-            BalanceStore.Progress found,
-            Optional<DiscrepancyFinding> open) {
+            String route, LedgerSum.Known sum, BalanceStore.Progress found, Optional<DiscrepancyFinding> open) {
+        String order = sum.expected().order();
         Money ledger = sum.total();
         Optional<LedgerSum.Part> lost = newestOf(sum, ledger.minor() - found.shopMinor());
         Optional<LedgerSum.Part> suspect = lost.or(() -> newestOf(sum, found.shopMinor() - ledger.minor()));
@@ -29,17 +27,43 @@ final class BalanceFindings {
         if (suspect.isPresent()) {
             text = text.then(Sentence.of(lost.isPresent() ? "probe.lost" : "probe.doubled", describe(suspect.get())));
         }
+        if (found.shopMinor() < ledger.minor() && found.shopMinor() >= 0) {
+            text = text.then(Sentence.of("probe.or-refunded"));
+        } else if (found.shopMinor() > ledger.minor() && sum.mayHaveEarlierPeriods()) {
+            text = text.then(Sentence.of("probe.or-earlier-periods"));
+        }
         LedgerSum.Part named = suspect.orElse(sum.parts().getLast());
         return DiscrepancyFinding.of(
                         DiscrepancyKind.SHOP_DIFFERS.code(),
                         open.map(DiscrepancyFinding::source)
                                 .orElse(named.entry().account()),
-                        open.map(DiscrepancyFinding::reference)
-                                .orElse(order + " (" + route + ", " + found.since() + ")"),
+                        open.map(DiscrepancyFinding::reference).orElse(reference(order, route, found)),
                         "probe",
                         text.then(Sentence.of("probe.correct-shop")))
                 .about(named.delivery().stream().mapToLong(TaskId::value).findFirst(), order)
                 .withAmounts(OptionalLong.of(ledger.minor()), OptionalLong.of(found.shopMinor()), ledger.currency());
+    }
+
+    /** The provider and the shop agree that money has gone back, and no statement has brought the refund. */
+    static DiscrepancyFinding ofRefund(String route, LedgerSum.Known sum, BalanceStore.Progress found) {
+        String order = sum.expected().order();
+        Money refund = sum.total().withMinor(found.ledgerMinor() - found.shopMinor());
+        return DiscrepancyFinding.of(
+                        DiscrepancyKind.UNBOOKED_EVENT.code(),
+                        sum.parts().getLast().entry().account(),
+                        reference(order, route, found),
+                        "probe",
+                        Sentence.of("probe.refund-unbooked", order, refund.text()))
+                .aboutOrder(order)
+                .withTheirs(OptionalLong.of(-refund.minor()), refund.currency());
+    }
+
+    static boolean isOfRefund(DiscrepancyRow report) {
+        return report.finding().kind().equals(DiscrepancyKind.UNBOOKED_EVENT.code());
+    }
+
+    private static String reference(String order, String route, BalanceStore.Progress found) {
+        return order + " (" + route + ", " + found.since() + ")";
     }
 
     private static Optional<LedgerSum.Part> newestOf(LedgerSum.Known sum, long minor) {

@@ -1,14 +1,16 @@
 package tallygate.gateway.probe;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import tallygate.callback.handler.BalanceProbe;
 import tallygate.callback.handler.ShopBalance;
-import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.admin.AdminStore;
 
@@ -33,7 +35,7 @@ public final class BalanceProbes {
     private record Review(String digest, long atNanos, boolean asksBalances, BalanceStore.Standing standing) {}
 
     private final BalanceStore store;
-    private final BookingContext context;
+    private final BalanceContext context;
     private final RuntimeContext runtime;
     private final ProbeAlerts alerts;
     private final Map<String, Review> reviews = new HashMap<>();
@@ -43,7 +45,7 @@ public final class BalanceProbes {
 
     private Set<String> configured = Set.of();
 
-    public BalanceProbes(BalanceStore store, AdminStore tasks, BookingContext context, RuntimeContext runtime) {
+    public BalanceProbes(BalanceStore store, AdminStore tasks, BalanceContext context, RuntimeContext runtime) {
         this.store = store;
         this.context = context;
         this.runtime = runtime;
@@ -76,16 +78,11 @@ public final class BalanceProbes {
             return false;
         }
         List<String> due = new ArrayList<>(store.claim(books.route(), batch, OutcomeProbeJob.retryDelay(0)));
-        for (String former : books.isFirst() ? formerRoutes(review) : List.<String>of()) {
+        for (String former :
+                books.isFirst() ? ShopBooks.formerRoutes(review.standing(), configured) : List.<String>of()) {
             due.addAll(store.claim(former, batch - due.size(), OutcomeProbeJob.retryDelay(0)));
         }
         return !due.isEmpty() && compare(books, review, due, Map.of()) && due.size() == batch;
-    }
-
-    private List<String> formerRoutes(Review review) {
-        return review.standing().routes().stream()
-                .filter(route -> !configured.contains(route))
-                .toList();
     }
 
     /** Compares the balances that have come with the answers about deliveries. */
@@ -105,26 +102,40 @@ public final class BalanceProbes {
 
     private boolean compare(ShopBooks books, Review review, Collection<String> orders, Map<String, ShopBalance> given)
             throws InterruptedException {
+        BalanceProbe probe = books.probe();
         var round = new BalanceRound(
                 store,
-                books.withFormer(formerRoutes(review)),
-                review.standing().hasAgreed(),
-                answer -> runtime.meters()
-                        .counter("tallygate.probe", "route", books.route(), "answer", answer)
-                        .increment());
-        round.run(orders, given, context);
-        boolean isFirstAgreement = round.hasAgreed() && !review.standing().hasAgreed();
-        if (isFirstAgreement || (round.hasBalance() && !review.standing().givesBalances())) {
-            for (String route : isFirstAgreement ? books.routes() : Set.of(books.route())) {
-                store.recordBalance(route, review.digest(), round.hasAgreed());
-            }
-            var standing = new BalanceStore.Standing(
-                    true, round.hasAgreed(), review.standing().routes());
+                books.withFormer(review.standing(), configured),
+                context,
+                review.standing(),
+                given.isEmpty() ? BalanceRound.Timing.SCHEDULED : BalanceRound.Timing.GIVEN);
+        round.run(orders, asked -> probe.resolveNulls(given.isEmpty() ? probe.balances(asked) : given));
+        round.results().values().forEach(found -> count(books.route(), found.result()));
+        if (!round.standing().equals(review.standing())) {
             reviews.replaceAll((_, known) -> known.digest().equals(review.digest())
-                    ? new Review(known.digest(), known.atNanos(), true, standing)
+                    ? new Review(known.digest(), known.atNanos(), true, round.standing())
                     : known);
         }
         return round.isAnswered();
+    }
+
+    private void count(String route, BalanceResult result) {
+        String answer = switch (result) {
+            case AGREES -> "balance-agrees";
+            case DIFFERS, ACCEPTED, REFUND_UNNOTIFIED -> "balance-differs";
+            case FAILED -> "unknown";
+            default -> "";
+        };
+        if (!answer.isEmpty()) {
+            runtime.meters()
+                    .counter("tallygate.probe", "route", route, "answer", answer)
+                    .increment();
+        }
+    }
+
+    /** By account, the time that a question about one of its deliveries gives as {@code since}. */
+    Function<String, Instant> openings() {
+        return context.remembering().openings();
     }
 
     private Review review(ShopBooks books, int batch) {
@@ -161,7 +172,8 @@ public final class BalanceProbes {
                             ? List.of()
                             : books.routes().stream()
                                     .flatMap(one -> store.someDifferences(one).stream())
-                                    .toList());
+                                    .toList(),
+                    isQuery || standing.givesBalances() ? standing.recent() : BalanceStore.Recent.NONE);
         } else {
             alerts.resolve(route);
         }

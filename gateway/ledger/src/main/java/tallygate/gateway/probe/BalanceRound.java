@@ -1,21 +1,21 @@
 package tallygate.gateway.probe;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 import tallygate.callback.Sentence;
 import tallygate.callback.handler.ShopBalance;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
-import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.probe.BalanceStore.Order;
 import tallygate.gateway.probe.BalanceStore.Progress;
 import tallygate.gateway.probe.BalanceStore.State;
@@ -34,126 +34,183 @@ final class BalanceRound {
     private static final Duration BEFORE_ALERT =
             DiscrepancyKind.SHOP_DIFFERS.alertDelay().minusSeconds(30);
 
-    private record Comparison(Order order, LedgerSum.Known sum) {
-        String number() {
-            return order.records().order();
-        }
+    /** A statement brings a refund that had no webhook on the next day. */
+    private static final Duration STATEMENT_WAIT = Duration.ofDays(2);
 
-        /** Agreeing on 0 proves nothing, since a probe that finds no order does that too. */
-        boolean isProofBy(@Nullable ShopBalance balance) {
-            long minor = sum.total().minor();
-            return minor != 0 && new ShopBalance.Amount(minor).equals(balance);
-        }
+    private record Asked(Order order, LedgerSum.Known sum) {}
+
+    /** Gets the balances of these orders, without any {@link ShopBalance.Null}. */
+    @FunctionalInterface
+    interface Shop {
+        Map<String, ShopBalance> balances(Map<String, Instant> orders) throws InterruptedException;
+    }
+
+    enum Timing {
+        /** An order is asked about once its money is at rest. */
+        SCHEDULED,
+        /** The shop has sent the balances unasked. */
+        GIVEN,
+        /** For a person, who waits neither for {@code after} nor for a minute between two rounds. */
+        NOW
     }
 
     private final BalanceStore store;
     private final ShopBooks books;
-    private final Consumer<String> counter;
+    private final BalanceContext context;
+    private final Timing timing;
     private final List<Order> finished = new ArrayList<>();
-    private boolean hasAgreed;
-    private boolean hasBalance;
-    private boolean isAnswered = true;
+    private final Map<String, OrderComparison> results = new LinkedHashMap<>();
+    private final List<String> unconfirmed = new ArrayList<>();
 
-    /** @param counter gets a word for each answer */
-    BalanceRound(BalanceStore store, ShopBooks books, boolean hasAgreed, Consumer<String> counter) {
+    private BalanceStore.Standing standing;
+    private BalanceStore.Recent recent = BalanceStore.Recent.NONE;
+    private boolean isAnswered = true;
+    private boolean areProvidersDown;
+
+    BalanceRound(
+            BalanceStore store,
+            ShopBooks books,
+            BalanceContext context,
+            BalanceStore.Standing standing,
+            Timing timing) {
         this.store = store;
         this.books = books;
-        this.hasAgreed = hasAgreed;
-        this.counter = counter;
+        this.context = context.remembering();
+        this.standing = standing;
+        this.timing = timing;
     }
 
-    /** @param given the balances that the shop has just sent unasked */
-    void run(Collection<String> orders, Map<String, ShopBalance> given, BookingContext context)
-            throws InterruptedException {
-        List<Comparison> compared = new ArrayList<>();
-        for (Order order : store.read(books.routes(), orders)) {
-            switch (LedgerSums.of(books.routes(), context, order.records())) {
-                case LedgerSum.Unknown unknown -> skip(order, unknown);
-                case LedgerSum.Known sum -> {
-                    if (given.isEmpty()
-                            && openReport(order).isEmpty()
-                            && untilAtRest(order, sum).isPositive()) {
-                        waitForRest(order, sum);
-                    } else {
-                        compared.add(new Comparison(order, sum));
-                    }
-                }
+    void run(Collection<String> orders, Shop shop) throws InterruptedException {
+        List<Asked> asked = new ArrayList<>();
+        for (Order order : store.read(books.routes(), orders, false)) {
+            switch (LedgerSums.of(books.routes(), context, order.records(), false)) {
+                case LedgerSum.NoMoney _ -> keepIfReported(order);
+                case LedgerSum.Unknown(BalanceResult why) -> skip(order, why);
+                case LedgerSum.Known sum when openReport(order).isPresent() -> asked.add(new Asked(order, sum));
+                case LedgerSum.Known sum when !sum.isSettled() -> skip(order, BalanceResult.UNSETTLED);
+                case LedgerSum.Known sum
+                when timing == Timing.SCHEDULED && untilAtRest(order, sum).isPositive() -> waitForRest(order, sum);
+                case LedgerSum.Known sum -> asked.add(new Asked(order, sum));
             }
         }
         // A query stops after a few errors, so the orders that keep failing come last.
-        List<String> asked = compared.stream()
-                .sorted(Comparator.comparing(one -> last(one.order()).state() == State.FAILING))
-                .map(Comparison::number)
-                .toList();
-        Map<String, ShopBalance> balances =
-                books.probe().resolveNulls(given.isEmpty() ? books.probe().balances(asked) : given);
-        hasBalance = balances.values().stream().anyMatch(balance -> !(balance instanceof ShopBalance.Unchecked));
-        hasAgreed |= compared.stream().anyMatch(one -> one.isProofBy(balances.get(one.number())));
-        compared.forEach(one -> take(one.order(), one.sum(), balances.get(one.number())));
+        asked.sort(Comparator.comparing(one -> last(one.order()).state() == State.FAILING));
+        Map<String, Instant> questions = new LinkedHashMap<>();
+        asked.forEach(one ->
+                questions.put(one.sum().expected().order(), one.sum().expected().since()));
+        Map<String, ShopBalance> balances = shop.balances(questions);
+
+        Map<Asked, OrderComparison> compared = new LinkedHashMap<>();
+        for (Asked one : asked) {
+            ShopBalance balance = balances.get(one.sum().expected().order());
+            if (balance == null) {
+                isAnswered = false; // the claim makes the order due again
+            } else {
+                compared.put(one, one.sum().expected().compare(balance));
+            }
+        }
+        updateStanding(
+                balances.values().stream().anyMatch(balance -> !(balance instanceof ShopBalance.Unchecked)),
+                compared.values().stream().anyMatch(OrderComparison::provesProbe));
+        for (Map.Entry<Asked, OrderComparison> one : compared.entrySet()) {
+            take(one.getKey().order(), one.getKey().sum(), one.getValue());
+        }
         store.forget(finished);
+        if (timing != Timing.NOW && recent.orders() > 0) {
+            store.count(books.route(), books.probe().digest(), recent);
+        }
     }
 
-    /** Whether the probe has ever agreed on a sum other than 0. */
-    boolean hasAgreed() {
-        return hasAgreed;
+    /** What is known of the probe after this round. */
+    BalanceStore.Standing standing() {
+        return standing;
     }
 
-    /** Whether the shop has given a balance, or tried to. */
-    boolean hasBalance() {
-        return hasBalance;
+    /** By order. It lacks those of other routes, and those that wait for {@code after}. */
+    Map<String, OrderComparison> results() {
+        return results;
+    }
+
+    /** The orders whose difference another round would report. */
+    List<String> unconfirmed() {
+        return unconfirmed;
     }
 
     boolean isAnswered() {
         return isAnswered;
     }
 
-    private void skip(Order order, LedgerSum.Unknown why) {
-        Progress last = last(order);
-        if (why == LedgerSum.Unknown.UNSETTLED || openReport(order).isPresent()) {
+    private void updateStanding(boolean hasBalance, boolean hasAgreed) {
+        boolean isFirstAgreement = hasAgreed && !standing.hasAgreed();
+        if (isFirstAgreement || (hasBalance && !standing.givesBalances())) {
+            standing = new BalanceStore.Standing(
+                    true, hasAgreed || standing.hasAgreed(), standing.routes(), standing.recent());
+            for (String route : isFirstAgreement ? books.routes() : Set.of(books.route())) {
+                store.recordBalance(route, books.probe().digest(), standing.hasAgreed());
+            }
+        }
+    }
+
+    private void keepIfReported(Order order) {
+        if (openReport(order).isPresent()) {
             retry(order, State.WAITING, Sentence.EMPTY);
-        } else if (why == LedgerSum.Unknown.NO_MONEY
-                || (last.state() == State.INCOMPARABLE && hasLasted(order, MEMORY))) {
+        } else {
             finished.add(order);
+        }
+    }
+
+    private void skip(Order order, BalanceResult why) {
+        Progress last = last(order);
+        results.put(order.key(), OrderComparison.skipped(order.records().order(), why));
+        if (why.staysUncompared() && (last.state() != State.INCOMPARABLE || last.asked() == 0)) {
+            recent = recent.plus(new BalanceStore.Recent(1, 1, Optional.of(why)));
+        }
+        if (!why.staysUncompared()) {
+            retry(order, State.WAITING, Sentence.EMPTY);
+        } else if (why == BalanceResult.LEFT_OUT
+                || why == BalanceResult.NO_ORDER
+                || openReport(order).isPresent()
+                || (last.state() == State.INCOMPARABLE && hasLasted(order, MEMORY))) {
+            keepIfReported(order);
         } else {
             keep(order, next(order, State.INCOMPARABLE, 0, 0, Sentence.EMPTY), MEMORY);
         }
     }
 
-    /** @param balance null if the shop was not asked; the claim then makes the order due again */
-    private void take(Order order, LedgerSum.Known sum, @Nullable ShopBalance balance) {
-        switch (balance) {
-            case null -> isAnswered = false;
-            case ShopBalance.Failed(Sentence error) -> {
+    private void take(Order order, LedgerSum.Known sum, OrderComparison found) throws InterruptedException {
+        results.put(order.key(), found);
+        switch (found.result()) {
+            case FAILED -> {
                 isAnswered = false;
-                counter.accept("unknown");
-                retry(order, State.FAILING, error);
+                retry(order, State.FAILING, found.error());
             }
-            case ShopBalance.Unchecked _, ShopBalance.Null _ -> skip(order, LedgerSum.Unknown.NO_MONEY);
-            case ShopBalance.Amount(long minor)
-            when minor == sum.total().minor() -> {
-                counter.accept("balance-agrees");
-                boolean endsMissing =
-                        order.records().isReported() && !books.probe().knowsDeliveries();
+            case AGREES -> {
+                boolean endsMissing = sum.isSettled()
+                        && order.records().isReported()
+                        && !books.probe().knowsDeliveries();
                 if (openReport(order).isPresent() || endsMissing) {
                     store.close(order, Sentence.of("note.balance-agrees"), endsMissing);
                 }
-                finished.add(order);
+                if (sum.isSettled()) {
+                    recent = recent.plus(new BalanceStore.Recent(1, 0, Optional.empty()));
+                    finished.add(order);
+                } else {
+                    retry(order, State.WAITING, Sentence.EMPTY);
+                }
             }
-            case ShopBalance.Amount(long minor) -> {
-                counter.accept("balance-differs");
-                takeDifference(order, sum, minor);
-            }
+            case DIFFERS ->
+                takeDifference(order, sum, found.amounts().orElseThrow().shopMinor());
+            default -> skip(order, found.result());
         }
     }
 
-    private void takeDifference(Order order, LedgerSum.Known sum, long shopMinor) {
+    private void takeDifference(Order order, LedgerSum.Known sum, long shopMinor) throws InterruptedException {
         long ledgerMinor = sum.total().minor();
-        if (order.records().isReported()) {
-            if (openReport(order).isPresent()) {
-                store.close(order, Sentence.of("note.other-report"), false);
-            }
-            retry(order, State.WAITING, Sentence.EMPTY);
-        } else if (untilAtRest(order, sum).isPositive()) {
+        if (!sum.isSettled()) {
+            skip(order, BalanceResult.UNSETTLED);
+        } else if (order.records().isReported()) {
+            closeForOtherReport(order);
+        } else if (timing != Timing.NOW && untilAtRest(order, sum).isPositive()) {
             waitForRest(order, sum);
         } else if (isAccepted(order, shopMinor - ledgerMinor)) {
             Progress accepted = next(order, State.ACCEPTED, ledgerMinor, shopMinor, Sentence.EMPTY);
@@ -161,14 +218,63 @@ final class BalanceRound {
             Optional<Duration> delay = Optional.of(backoff(order))
                     .filter(_ -> order.now().isBefore(accepted.since().plus(MEMORY)));
             store.keep(books.route(), order, accepted, delay, Optional.empty());
+            results.put(order.key(), OrderComparison.skipped(order.records().order(), BalanceResult.ACCEPTED));
         } else if (store.hasPendingRefund(order)) {
-            retry(order, State.WAITING, Sentence.EMPTY);
-        } else if (last(order).state() != State.DIFFERS || last(order).ledgerMinor() != ledgerMinor) {
+            skip(order, BalanceResult.UNSETTLED);
+        } else if (shopMinor < ledgerMinor && isRefundUnbooked(order, sum, shopMinor)) {
+            awaitRefund(order, sum, shopMinor);
+        } else if (openReport(order).filter(BalanceFindings::isOfRefund).isPresent()) {
+            closeForOtherReport(order);
+        } else {
+            confirm(order, sum, shopMinor);
+        }
+    }
+
+    private void closeForOtherReport(Order order) {
+        if (openReport(order).isPresent()) {
+            store.close(order, Sentence.of("note.other-report"), false);
+        }
+        retry(order, State.WAITING, Sentence.EMPTY);
+    }
+
+    /** A shop may know of a refund for which the provider sends no webhook. An unproven probe costs no query. */
+    private boolean isRefundUnbooked(Order order, LedgerSum.Known sum, long shopMinor) throws InterruptedException {
+        long ledgerMinor = sum.total().minor();
+        if (openReport(order).isPresent()) {
+            return openReport(order)
+                    .filter(report ->
+                            BalanceFindings.isOfRefund(report) && differenceOf(report) == shopMinor - ledgerMinor)
+                    .isPresent();
+        }
+        if (last(order).state() == State.REFUNDED && last(order).ledgerMinor() == ledgerMinor) {
+            return true;
+        }
+        if (!standing.hasAgreed() || areProvidersDown) {
+            return false;
+        }
+        BalanceContext.Refund refund = context.providers().ask(order.records().order(), sum.accounts());
+        areProvidersDown = refund == BalanceContext.Refund.NO_ANSWER;
+        return refund == BalanceContext.Refund.UNBOOKED;
+    }
+
+    private void awaitRefund(Order order, LedgerSum.Known sum, long shopMinor) {
+        Progress waiting = next(order, State.REFUNDED, sum.total().minor(), shopMinor, Sentence.EMPTY);
+        Optional<DiscrepancyFinding> finding = Optional.of(BalanceFindings.ofRefund(books.route(), sum, waiting))
+                .filter(_ -> openReport(order).isEmpty()
+                        && order.now().isAfter(waiting.since().plus(STATEMENT_WAIT)));
+        store.keep(books.route(), order, waiting, Optional.of(backoff(order)), finding);
+        results.put(order.key(), OrderComparison.skipped(order.records().order(), BalanceResult.REFUND_UNNOTIFIED));
+    }
+
+    private void confirm(Order order, LedgerSum.Known sum, long shopMinor) {
+        long ledgerMinor = sum.total().minor();
+        if (last(order).state() != State.DIFFERS || last(order).ledgerMinor() != ledgerMinor) {
             keep(
                     order,
                     new Progress(State.DIFFERS, order.now(), 0, ledgerMinor, shopMinor, Sentence.EMPTY),
                     CONFIRMATION);
-        } else if (!hasLasted(order, CONFIRMATION)) {
+            unconfirmed.add(order.key());
+        } else if (timing != Timing.NOW && !hasLasted(order, CONFIRMATION)) {
             keep(
                     order,
                     last(order),
@@ -176,23 +282,21 @@ final class BalanceRound {
         } else {
             Progress confirmed = next(order, State.DIFFERS, ledgerMinor, shopMinor, Sentence.EMPTY);
             Optional<DiscrepancyFinding> finding = Optional.of(BalanceFindings.of(
-                            books.route(),
-                            order.records().order(),
-                            sum,
-                            confirmed,
-                            openReport(order).map(DiscrepancyRow::finding)))
-                    .filter(_ -> hasAgreed);
+                            books.route(), sum, confirmed, openReport(order).map(DiscrepancyRow::finding)))
+                    .filter(_ -> standing.hasAgreed());
             store.keep(books.route(), order, confirmed, Optional.of(beforeAlert(order, backoff(order))), finding);
         }
     }
 
     private static boolean isAccepted(Order order, long differenceMinor) {
         return order.report()
-                .filter(DiscrepancyRow::isAccepted)
-                .map(DiscrepancyRow::finding)
-                .filter(found ->
-                        found.theirsMinor().orElse(0) - found.oursMinor().orElse(0) == differenceMinor)
+                .filter(report -> report.isAccepted() && differenceOf(report) == differenceMinor)
                 .isPresent();
+    }
+
+    private static long differenceOf(DiscrepancyRow report) {
+        return report.finding().theirsMinor().orElse(0)
+                - report.finding().oursMinor().orElse(0);
     }
 
     /** A shop may respond first and book later, so each movement gets the probe's {@code after}. */

@@ -10,6 +10,7 @@ import tallygate.callback.Sentence;
 import tallygate.callback.handler.BalanceProbe;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
+import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.runtime.StoreException;
 
 /** Stores the questions about orders' balances. Every method may throw {@link StoreException}. */
@@ -22,7 +23,9 @@ public interface BalanceStore {
         FAILING,
         /** An operator has accepted the difference. */
         ACCEPTED,
-        INCOMPARABLE
+        INCOMPARABLE,
+        /** See {@link BalanceResult#REFUND_UNNOTIFIED}. */
+        REFUNDED
     }
 
     /**
@@ -50,7 +53,32 @@ public interface BalanceStore {
      * @param hasAgreed it has once given the ledger's sum, and that was not 0
      * @param routes all that have ever had the probe
      */
-    record Standing(boolean givesBalances, boolean hasAgreed, Set<String> routes) {}
+    record Standing(boolean givesBalances, boolean hasAgreed, Set<String> routes, Recent recent) {}
+
+    /**
+     * Counts a probe's last hundred or so orders.
+     *
+     * @param uncompared how many of them cannot be compared
+     * @param reason that of the latest such order
+     */
+    record Recent(int orders, int uncompared, Optional<BalanceResult> reason) {
+        public static final Recent NONE = new Recent(0, 0, Optional.empty());
+
+        public Recent plus(Recent other) {
+            return new Recent(orders + other.orders, uncompared + other.uncompared, other.reason.or(() -> reason));
+        }
+
+        /** Why, if more than one in so many orders go uncompared. Two orders show nothing. */
+        Optional<BalanceResult> reasonIfOneIn(int share) {
+            return reason.filter(_ -> uncompared > 2 && share * uncompared > orders);
+        }
+    }
+
+    /** @param next empty after the period's oldest entry */
+    record Keys(List<String> orders, Optional<LedgerStore.Cursor> next) {}
+
+    /** The orders of so many entries of a period, newest first. Each comes once, with its latest entry there. */
+    Keys ordersOf(Instant from, Instant until, Optional<LedgerStore.Cursor> after, int entries);
 
     /**
      * Returns the keys of the due orders.
@@ -60,7 +88,7 @@ public interface BalanceStore {
     List<String> claim(String route, int limit, Duration again);
 
     /** @param orders their numbers or keys */
-    List<Order> read(Set<String> routes, Collection<String> orders);
+    List<Order> read(Set<String> routes, Collection<String> orders, boolean withTests);
 
     boolean hasPendingRefund(Order order);
 
@@ -87,6 +115,8 @@ public interface BalanceStore {
 
     /** @param digest see {@link BalanceProbe#digest} */
     Standing standing(String digest);
+
+    void count(String route, String digest, Recent more);
 
     /** For a URL that has stopped giving balances. */
     void recordNoBalance(String digest);

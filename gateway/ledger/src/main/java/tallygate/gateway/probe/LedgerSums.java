@@ -10,17 +10,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.callback.Announcement;
+import tallygate.callback.EffectKind;
 import tallygate.gateway.ledger.Balance;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.FullRefunds;
 import tallygate.gateway.ledger.OrderReference;
+import tallygate.gateway.ledger.Position;
 import tallygate.gateway.ledger.Subscriptions;
-import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
@@ -32,60 +34,104 @@ import tallygate.gateway.task.routing.OpeningFacts;
  * them have had counts once. Has no side effects.
  */
 final class LedgerSums {
+    private static final Set<EffectKind> OF_DISPUTES = Set.of(EffectKind.CHARGED_BACK, EffectKind.CHARGEBACK_REVERSED);
+
     private final Set<String> routes;
-    private final BookingContext context;
+    private final BalanceContext context;
     private final OrderRecords records;
+    private final boolean countsTests;
     private final Map<TaskId, TaskRow> tasks = new HashMap<>();
 
-    private LedgerSums(Set<String> routes, BookingContext context, OrderRecords records) {
+    private LedgerSums(Set<String> routes, BalanceContext context, OrderRecords records, boolean countsTests) {
         this.routes = routes;
         this.context = context;
         this.records = records;
+        this.countsTests = countsTests;
         records.tasks().forEach(task -> tasks.put(task.id(), task));
     }
 
-    static LedgerSum of(Set<String> routes, BookingContext context, OrderRecords records) {
-        return new LedgerSums(routes, context, records).sum();
+    static LedgerSum of(Set<String> routes, BalanceContext context, OrderRecords records, boolean countsTests) {
+        return new LedgerSums(routes, context, records, countsTests).sum();
     }
 
     private LedgerSum sum() {
         Set<String> names = new HashSet<>(routes);
         List<LedgerSum.Part> parts = new ArrayList<>();
+        boolean isUnchangedShop = false;
         for (Payment payment : records.payments()) {
             List<Receipt> receipts = receipts(payment);
             receipts.forEach(receipt -> names.add(receipt.member().route()));
+            isUnchangedShop |= receipts.stream().anyMatch(Receipt::isOriginal);
             ownEntries(payment)
                     .filter(entry -> isSelected(payment, entry.effect(), receipts))
                     .forEach(entry -> parts.add(new LedgerSum.Part(entry, delivery(payment, entry, receipts))));
         }
         List<TaskRow> deliveries = records.tasks().stream()
-                .filter(task -> names.contains(task.route()) && task.movesLiveMoney())
+                .filter(task ->
+                        names.contains(task.route()) && (countsTests ? task.movesMoney() : task.movesLiveMoney()))
                 .toList();
-        if (records.awaitsCorrection()
-                || deliveries.stream()
-                        .anyMatch(task ->
-                                task.status() != TaskStatus.SUCCESS && task.status() != TaskStatus.COMPENSATED)) {
-            return LedgerSum.Unknown.UNSETTLED;
-        }
-        if (records.isWhole() && (parts.isEmpty() || isProvisional())) {
-            return LedgerSum.Unknown.NO_MONEY;
-        }
-        if (!records.isWhole()
-                || hasUnknownMoney()
-                || parts.stream()
-                                .map(part -> part.entry().amount().currency())
-                                .distinct()
-                                .count()
-                        > 1) {
-            return LedgerSum.Unknown.INCOMPARABLE;
+        boolean isSettled = !records.awaitsCorrection()
+                && deliveries.stream()
+                        .allMatch(
+                                task -> task.status() == TaskStatus.SUCCESS || task.status() == TaskStatus.COMPENSATED);
+        Optional<LedgerSum> none = withoutSum(parts);
+        if (none.isPresent()) {
+            return isSettled ? none.get() : new LedgerSum.Unknown(BalanceResult.UNSETTLED);
         }
         parts.sort(Comparator.comparing(part -> part.entry().time()));
         return new LedgerSum.Known(
+                expected(parts.stream().map(LedgerSum.Part::entry).toList(), isUnchangedShop),
                 parts,
                 deliveries.stream()
                         .map(LedgerSums::end)
                         .max(Comparator.naturalOrder())
-                        .orElse(Instant.EPOCH));
+                        .orElse(Instant.EPOCH),
+                isSettled,
+                records.payments().stream().map(Payment::facts).anyMatch(Subscriptions::beganEarlier));
+    }
+
+    private Optional<LedgerSum> withoutSum(List<LedgerSum.Part> parts) {
+        if (records.isWhole() && parts.isEmpty()) {
+            return Optional.of(new LedgerSum.NoMoney());
+        }
+        if (records.isWhole() && isProvisional()) {
+            return Optional.of(new LedgerSum.Unknown(BalanceResult.NO_ORDER));
+        }
+        if (!records.isWhole() || records.payments().stream().anyMatch(this::lacksAmount)) {
+            return Optional.of(new LedgerSum.Unknown(BalanceResult.UNKNOWN_MONEY));
+        }
+        long currencies = parts.stream()
+                .map(part -> part.entry().amount().currency())
+                .distinct()
+                .count();
+        return currencies > 1 ? Optional.of(new LedgerSum.Unknown(BalanceResult.TWO_CURRENCIES)) : Optional.empty();
+    }
+
+    private ExpectedBalance expected(List<Entry> entries, boolean isUnchangedShop) {
+        Instant since = entries.stream()
+                .map(entry -> context.openings().apply(entry.account()))
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+        return new ExpectedBalance(
+                records.order(),
+                entries.getFirst().amount().withMinor(sum(entries, _ -> true)),
+                sum(
+                        entries,
+                        entry -> isUnchangedShop
+                                && entry.key()
+                                        .kind()
+                                        .filter(OF_DISPUTES::contains)
+                                        .isPresent()),
+                since,
+                sum(entries, entry -> entry.time().isBefore(since)),
+                hasEarlierMoney());
+    }
+
+    private static long sum(List<Entry> entries, Predicate<Entry> counts) {
+        return entries.stream()
+                .filter(counts)
+                .mapToLong(entry -> entry.amount().minor())
+                .sum();
     }
 
     /** A task that booking has ended while it was held keeps its due time, which lies far ahead. */
@@ -96,7 +142,7 @@ final class LedgerSums {
     private Stream<Entry> ownEntries(Payment payment) {
         return payment.entries().stream()
                 .filter(entry -> entry.order().equals(records.order())
-                        && !entry.isTest()
+                        && (countsTests || !entry.isTest())
                         && entry.amount().minor() != 0
                         && entry.key().kind().isPresent());
     }
@@ -120,6 +166,7 @@ final class LedgerSums {
         return payment.members().stream()
                 .filter(member -> !declined.contains(member.scope()))
                 .flatMap(member -> context
+                        .booking()
                         .routeOf(member, payment.accountOf(member).orElse(account))
                         .filter(route -> routes.contains(route.name()))
                         .map(route -> new Receipt(member, route.sendsOriginal()))
@@ -161,8 +208,8 @@ final class LedgerSums {
         return !claims.isEmpty() && claims.stream().allMatch(OrderReference::isProvisional);
     }
 
-    /** Whether the shop may have money on the order that is in no entry, mostly from before the account's opening. */
-    private boolean hasUnknownMoney() {
+    /** Whether an event shows that the shop may have money on the order from before the account's opening. */
+    private boolean hasEarlierMoney() {
         boolean isCollected = records.payments().stream().anyMatch(LedgerSums::isCollected);
         return records.tasks().stream()
                         .anyMatch(task -> task.movesLiveMoney()
@@ -171,17 +218,22 @@ final class LedgerSums {
                                 && records.payments().stream()
                                         .noneMatch(payment -> payment.taskIds().contains(task.id())))
                 || records.payments().stream()
-                        .anyMatch(payment -> isIncomplete(payment)
+                        .anyMatch(payment -> ownPositions(payment)
+                                        .anyMatch(position -> position.source().isOpening())
                                 || !(isCollected(payment) || (isCollected && namesOnlyItsOrder(payment))));
     }
 
-    private boolean isIncomplete(Payment payment) {
-        return Subscriptions.beganEarlier(payment.facts())
-                || ownEntries(payment).anyMatch(Entry::isUnverified)
-                || Balance.of(payment.facts()).positions().stream()
-                        .anyMatch(position -> position.effect().sign() != 0
-                                && position.order().equals(records.order())
-                                && (position.source().isOpening() || position.lacksAmount()));
+    private boolean lacksAmount(Payment payment) {
+        return ownEntries(payment).anyMatch(Entry::isUnverified)
+                || ownPositions(payment)
+                        .anyMatch(position ->
+                                position.lacksAmount() && !position.source().isOpening());
+    }
+
+    private Stream<Position> ownPositions(Payment payment) {
+        return Balance.of(payment.facts()).positions().stream()
+                .filter(position ->
+                        position.effect().sign() != 0 && position.order().equals(records.order()));
     }
 
     /** A payment that was voided before its first entry is known too. */

@@ -2,6 +2,7 @@ package tallygate.gateway.probe;
 
 import io.micrometer.core.instrument.Counter;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,6 +30,7 @@ import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.runtime.StoreException;
+import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
@@ -143,8 +146,11 @@ public final class OutcomeProbeJob implements ProbeJob {
         if (due.isEmpty()) {
             return false;
         }
-        Map<Long, BalanceProbe.Reply> replies =
-                ask(rule.probe(), due.stream().map(OutcomeProbeJob::question).toList());
+        Function<String, Instant> openings =
+                shop.isPresent() ? balances.orElseThrow().openings() : _ -> Instant.EPOCH;
+        Map<Long, BalanceProbe.Reply> replies = ask(
+                rule.probe(),
+                due.stream().map(probe -> question(probe.task(), openings)).toList());
         // Before any question is settled, so that a failure here loses no comparison.
         if (shop.isPresent()) {
             balances.orElseThrow().take(shop.get(), rule.batch(), balancesOf(due, replies));
@@ -212,10 +218,14 @@ public final class OutcomeProbeJob implements ProbeJob {
         return runtime.meters().counter("tallygate.probe", "route", route, "answer", label);
     }
 
-    private static OutcomeProbe.Question question(ProbeStore.Probe probe) {
-        var task = probe.task();
+    private static OutcomeProbe.Question question(TaskRow task, Function<String, Instant> openings) {
         return new OutcomeProbe.Question(
-                task.id().value(), IdempotencyKey.of(task), task.bizType(), task.bizId(), task.eventId());
+                task.id().value(),
+                IdempotencyKey.of(task),
+                task.bizType(),
+                task.bizId(),
+                task.eventId(),
+                openings.apply(EffectKeys.account(task.source())));
     }
 
     private void handleMissingEffect(ProbeStore.Probe probe, ProbeRule rule) {

@@ -28,6 +28,8 @@ final class ProbeAlerts {
     /** The routes that are known to have no alert, also none from before the start. */
     private final Set<String> quiet = new HashSet<>();
 
+    private final Set<String> mostlyUncompared = new HashSet<>();
+
     ProbeAlerts(Alerts alerts, AdminStore tasks) {
         this.alerts = alerts;
         this.tasks = tasks;
@@ -62,8 +64,14 @@ final class ProbeAlerts {
     }
 
     /** @param unjudged the differences that were not reported, because the probe has never agreed */
-    void update(ShopBooks books, Optional<Sentence> lastingError, List<BalanceStore.Progress> unjudged) {
+    void update(
+            ShopBooks books,
+            Optional<Sentence> lastingError,
+            List<BalanceStore.Progress> unjudged,
+            BalanceStore.Recent recent) {
         String route = books.route();
+        // It begins above a half and ends below a third, so that a share near a half alerts once.
+        Optional<BalanceResult> uncompared = recent.reasonIfOneIn(mostlyUncompared.remove(route) ? 3 : 2);
         String query = books.probe().description();
         if (lastingError.isPresent()) {
             raiseFor("balance-error", route, query, lastingError);
@@ -71,6 +79,9 @@ final class ProbeAlerts {
             BalanceStore.Progress example = unjudged.getFirst();
             Sentence error = Sentence.of("outcome.probe.differs", example.shopMinor(), example.ledgerMinor());
             raiseFor(BalanceFindings.likelyCause(unjudged), route, query, Optional.of(error));
+        } else if (uncompared.isPresent()) {
+            mostlyUncompared.add(route);
+            raiseFor("balance-uncompared", route, query, uncompared.map(BalanceResult::reason));
         } else {
             resolve(route);
         }

@@ -1,13 +1,24 @@
 package tallygate.gateway.probe;
 
+import java.util.Optional;
 import tallygate.callback.Sentence;
 
 /**
  * How far the gateway checks that a route's shop has booked what it was sent.
  *
  * @param incomparable how many recent orders could not be compared by balance
+ * @param mostlyUncompared why, if that is most of them
  */
-public record RouteCheck(Level level, long incomparable) {
+public record RouteCheck(Level level, long incomparable, Optional<BalanceResult> mostlyUncompared) {
+    public RouteCheck(Level level) {
+        this(level, 0, Optional.empty());
+    }
+
+    /** Whether its shop can be compared with the ledger on request. */
+    public boolean hasBalances() {
+        return level == Level.BALANCE || level == Level.UNPROVEN_BALANCE;
+    }
+
     public enum Level {
         NONE,
         /** A URL says whether it has stored each delivery's idempotency key. */
@@ -23,10 +34,12 @@ public record RouteCheck(Level level, long incomparable) {
     public static RouteCheck of(String route, String digest, boolean isUrl, BalanceStore store) {
         BalanceStore.Standing standing = store.standing(digest);
         if (isUrl && !standing.givesBalances()) {
-            return new RouteCheck(Level.KEY, 0);
+            return new RouteCheck(Level.KEY);
         }
         return new RouteCheck(
-                standing.hasAgreed() ? Level.BALANCE : Level.UNPROVEN_BALANCE, store.countIncomparable(route));
+                standing.hasAgreed() ? Level.BALANCE : Level.UNPROVEN_BALANCE,
+                store.countIncomparable(route),
+                standing.recent().reasonIfOneIn(2));
     }
 
     /** With the next step, if there is one. */
@@ -39,6 +52,10 @@ public record RouteCheck(Level level, long incomparable) {
                     case UNPROVEN_BALANCE -> "probe.checked.unproven";
                     case BALANCE -> "probe.checked.balance";
                 });
-        return incomparable == 0 ? text : text.then(Sentence.of("probe.checked.incomparable", incomparable));
+        Sentence counted =
+                incomparable == 0 ? text : text.then(Sentence.of("probe.checked.incomparable", incomparable));
+        return mostlyUncompared
+                .map(why -> counted.then(Sentence.of("probe.checked.most", why.reason())))
+                .orElse(counted);
     }
 }

@@ -1,9 +1,10 @@
 package tallygate.gateway.probe;
 
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import tallygate.callback.handler.BalanceProbe;
@@ -14,7 +15,7 @@ import tallygate.gateway.worker.policy.ProbeRule;
  *
  * @param routes all whose probes read the same books, this one included
  */
-record ShopBooks(String route, SortedSet<String> routes, BalanceProbe probe, Duration after) {
+public record ShopBooks(String route, SortedSet<String> routes, BalanceProbe probe, Duration after) {
     /** By route, for those whose probes can ask for balances. */
     static Map<String, ShopBooks> of(Map<String, ProbeRule> rules) {
         Map<String, SortedSet<String>> byDigest = new HashMap<>();
@@ -29,10 +30,16 @@ record ShopBooks(String route, SortedSet<String> routes, BalanceProbe probe, Dur
         return Map.copyOf(books);
     }
 
-    /** With routes that have had this probe and are gone, as after a renaming. They may have left questions. */
-    ShopBooks withFormer(Collection<String> former) {
+    /** The routes that have had a probe and are gone, as after a renaming. They may have left questions. */
+    static List<String> formerRoutes(BalanceStore.Standing standing, Set<String> configured) {
+        return standing.routes().stream()
+                .filter(route -> !configured.contains(route))
+                .toList();
+    }
+
+    ShopBooks withFormer(BalanceStore.Standing standing, Set<String> configured) {
         SortedSet<String> all = new TreeSet<>(routes);
-        all.addAll(former);
+        all.addAll(formerRoutes(standing, configured));
         return new ShopBooks(route, all, probe, after);
     }
 

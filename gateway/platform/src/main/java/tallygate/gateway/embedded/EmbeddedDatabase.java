@@ -1,6 +1,7 @@
 package tallygate.gateway.embedded;
 
 import java.io.IOException;
+import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +9,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -73,6 +76,25 @@ public final class EmbeddedDatabase implements AutoCloseable {
         progress.at(Progress.Step.READY, 100);
         log.info("port={} dir={} embedded database is ready", address.port(), settings.serverData());
         return database;
+    }
+
+    /** That of {@link #HANDLER_SCHEMA} since the server's last start, for another process; empty if it cannot be read. */
+    public static Optional<ServerAddress> handlerSchemaOf(Path dataDir) {
+        var options = new Properties();
+        try (Reader file = Files.newBufferedReader(clientFile(EmbeddedSettings.below(dataDir, Optional.empty())))) {
+            options.load(file);
+            return Optional.of(new ServerAddress(
+                    Integer.parseInt(options.getProperty("port")),
+                    HANDLER_SCHEMA,
+                    options.getProperty("user"),
+                    options.getProperty("password")));
+        } catch (IOException | NumberFormatException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static Path clientFile(EmbeddedSettings settings) {
+        return settings.home().resolve("client.cnf");
     }
 
     public ServerAddress address() {
@@ -192,15 +214,14 @@ public final class EmbeddedDatabase implements AutoCloseable {
                 "GRANT ALL ON `tallygate%%`.* TO %s@'127.0.0.1';".formatted(address.user())));
         statements.addAll(settings.initSql());
         writeSecret(initFile(settings), String.join("\n", statements) + "\n");
-        writeSecret(settings.home().resolve("client.cnf"), """
+        writeSecret(clientFile(settings), """
             [client]
             protocol=tcp
             host=127.0.0.1
             port=%d
             user=%s
             password=%s
-            """.formatted(
-                        address.port(), address.user(), address.password()));
+            """.formatted(address.port(), address.user(), address.password()));
     }
 
     private static void writeSecret(Path file, String text) {

@@ -76,6 +76,14 @@ public final class DatabaseSource implements AutoCloseable {
                 handler.poolSize());
     }
 
+    /** The same for a command, which finds the server in the data directory. */
+    public static HandlerDatabaseConfig withEmbeddedSchema(HandlerDatabaseConfig handler, GatewayConfig config) {
+        return EmbeddedDatabase.handlerSchemaOf(config.dataDir())
+                .map(address -> withEmbeddedSchema(
+                        handler, config, settings(config, address.jdbcUrl(), address.user(), address.password())))
+                .orElse(handler);
+    }
+
     /** Has new connections use this configuration's password, and read its file again when the server refuses it. */
     public static void followPassword(Loading.Loaded loaded, MySqlStores stores) {
         external(loaded.config())

@@ -1,12 +1,20 @@
 package tallygate.gateway.bootstrap.factory;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Optional;
 import java.util.function.Supplier;
 import tallygate.config.AskingConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Mode;
+import tallygate.config.RouteConfig;
+import tallygate.gateway.admin.api.ShopComparisonApi;
 import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.probe.BalanceContext;
+import tallygate.gateway.probe.ShopBooks;
+import tallygate.gateway.probe.ShopComparer;
 import tallygate.gateway.provider.ProviderClient;
 import tallygate.gateway.reconcile.imports.FetchStore;
 import tallygate.gateway.reconcile.imports.StatementFetcher;
@@ -131,6 +139,52 @@ public final class ReconciliationFactory {
     public OrderQueryService orderQueryService() {
         return new OrderQueryService(
                 stores.reconcile().orderQuestions(), orderLookup(), merchantProofs(), accounts::askable);
+    }
+
+    public BalanceContext balanceContext() {
+        return new BalanceContext(
+                ConfiguredBookingContext.of(config, bindings), this::opening, orderQueryService()::unbookedRefund);
+    }
+
+    /** Test payments come before the switch, while the opening still moves with the clock. */
+    private Instant opening(String account) {
+        return config.get().endpoints().stream()
+                .filter(endpoint -> endpoint.account().equals(account)
+                        || endpoint.formerly().contains(account))
+                .findFirst()
+                .map(endpoint -> stores.reconcile()
+                        .reconciliation()
+                        .openings()
+                        .opening(endpoint.account(), EndpointFactory.routing(config.get(), endpoint)))
+                .map(opening -> opening.awaitsSwitch() ? opening.firstStart() : opening.at())
+                .orElse(Instant.EPOCH);
+    }
+
+    public ShopComparisonApi shopComparisons() {
+        BalanceContext context = balanceContext();
+        return new ShopComparisonApi(
+                new ShopComparer(stores.balances(context.booking()), context, runtime.nanos()),
+                () -> config.get().routes().keySet(),
+                this::openShop,
+                runtime.clock());
+    }
+
+    private Optional<ShopComparisonApi.Shop> openShop(String name) {
+        GatewayConfig current = config.get();
+        RouteConfig route = current.routes().get(name);
+        if (route == null) {
+            return Optional.empty();
+        }
+
+        Duration after =
+                ConfiguredBookingContext.of(config, bindings).balanceDelay(name).orElse(Duration.ZERO);
+        return ShopProbes.open(
+                        route,
+                        ShopProbes.tools(current),
+                        database -> DatabaseSource.withEmbeddedSchema(database, current, stores.settings()))
+                .map(probe -> new ShopComparisonApi.Shop(
+                        new ShopBooks(name, ShopProbes.sharing(current, route), probe, after),
+                        ShopProbes.batch(route)));
     }
 
     private MerchantProofs merchantProofs() {

@@ -1,11 +1,8 @@
 package tallygate.gateway.bootstrap.factory;
 
 import java.util.Optional;
-import tallygate.callback.handler.HttpProbe;
-import tallygate.config.DatabaseProbeConfig;
 import tallygate.config.RouteConfig;
 import tallygate.config.SagaHandlerConfig;
-import tallygate.gateway.local.DatabaseBalanceProbe;
 import tallygate.gateway.probe.BalanceStore;
 import tallygate.gateway.probe.RouteCheck;
 
@@ -15,23 +12,14 @@ public final class RouteChecks {
 
     /** Empty for a route that only feeds sagas, since no shop books its deliveries. */
     public static Optional<RouteCheck> of(RouteConfig route, BalanceStore store) {
-        if (route.care().probe().isPresent()) {
+        Optional<String> digest = ShopProbes.digest(route);
+        if (digest.isPresent()) {
             return Optional.of(RouteCheck.of(
-                    route.name(), HttpProbe.digestOf(route.care().probe().get().url()), true, store));
+                    route.name(), digest.get(), route.care().probe().isPresent(), store));
         }
-        DatabaseProbeConfig query = route.care().databaseProbe().orElse(null);
-        if (query == null) {
-            return Optional.of(new RouteCheck(RouteCheck.Level.NONE, 0))
-                    .filter(_ -> !(route.handler() instanceof SagaHandlerConfig));
-        }
-        if (!query.asksBalance()) {
-            return Optional.of(new RouteCheck(RouteCheck.Level.YES_OR_NO, 0));
-        }
-        try (var probe = new DatabaseBalanceProbe(route.name(), query, System::nanoTime)) {
-            return Optional.of(RouteCheck.of(route.name(), probe.digest(), false, store));
-        } catch (IllegalArgumentException _) {
-            // A command may lack the secret that holds the database's URL.
-            return Optional.of(new RouteCheck(RouteCheck.Level.UNPROVEN_BALANCE, 0));
-        }
+        return route.care().databaseProbe().isPresent()
+                ? Optional.of(new RouteCheck(RouteCheck.Level.YES_OR_NO))
+                : Optional.of(new RouteCheck(RouteCheck.Level.NONE))
+                        .filter(_ -> !(route.handler() instanceof SagaHandlerConfig));
     }
 }

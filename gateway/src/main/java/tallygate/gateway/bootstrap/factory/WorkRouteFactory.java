@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import tallygate.callback.handler.Handler;
 import tallygate.callback.handler.HandlerTools;
 import tallygate.callback.handler.Handlers;
@@ -13,12 +14,12 @@ import tallygate.callback.handler.HttpProbe;
 import tallygate.config.Backoff;
 import tallygate.config.CareConfig;
 import tallygate.config.EarlyConfig;
+import tallygate.config.HandlerDatabaseConfig;
 import tallygate.config.OrderConfig;
 import tallygate.config.ProbeConfig;
 import tallygate.config.RetryConfig;
 import tallygate.config.RouteConfig;
 import tallygate.config.value.Secret;
-import tallygate.gateway.local.DatabaseBalanceProbe;
 import tallygate.gateway.local.DatabaseProbe;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.work.Ordering;
@@ -33,11 +34,17 @@ import tallygate.gateway.worker.policy.WorkRoute;
 public final class WorkRouteFactory {
     private WorkRouteFactory() {}
 
-    /** @param inProcess makes the handler of a route that runs a saga or the user's own code */
+    /**
+     * @param inProcess makes the handler of a route that runs a saga or the user's own code
+     * @param withEmbeddedSchema completes a probe's database that has no URL
+     */
     public static List<WorkRoute> of(
-            Map<String, RouteConfig> routes, HandlerTools tools, Function<RouteConfig, Optional<Handler>> inProcess) {
+            Map<String, RouteConfig> routes,
+            HandlerTools tools,
+            Function<RouteConfig, Optional<Handler>> inProcess,
+            UnaryOperator<HandlerDatabaseConfig> withEmbeddedSchema) {
         return routes.values().stream()
-                .map(route -> route(route, tools, inProcess))
+                .map(route -> route(route, tools, inProcess, withEmbeddedSchema))
                 .toList();
     }
 
@@ -52,7 +59,10 @@ public final class WorkRouteFactory {
     }
 
     private static WorkRoute route(
-            RouteConfig route, HandlerTools tools, Function<RouteConfig, Optional<Handler>> inProcess) {
+            RouteConfig route,
+            HandlerTools tools,
+            Function<RouteConfig, Optional<Handler>> inProcess,
+            UnaryOperator<HandlerDatabaseConfig> withEmbeddedSchema) {
         Handler handler =
                 inProcess.apply(route).orElseGet(() -> Handlers.of(HandlerFactory.of(route.handler()), tools));
         Duration scan = scan(route);
@@ -76,7 +86,7 @@ public final class WorkRouteFactory {
                         byBizType,
                         roundingStep(scan, route.care().scan())),
                 new WorkRoute.Limits(route.concurrency(), route.waiting(), route.runMax(), route.rate()),
-                rules(route.name(), route.care(), tools).scannedEvery(scan));
+                rules(route.name(), route.care(), tools, withEmbeddedSchema).scannedEvery(scan));
     }
 
     /** A lane is polled as a whole, at the shortest interval of its business types. */
@@ -106,7 +116,11 @@ public final class WorkRouteFactory {
                 step);
     }
 
-    private static RouteRules rules(String route, CareConfig care, HandlerTools tools) {
+    private static RouteRules rules(
+            String route,
+            CareConfig care,
+            HandlerTools tools,
+            UnaryOperator<HandlerDatabaseConfig> withEmbeddedSchema) {
         return new RouteRules(
                 care.priority(),
                 care.concurrencyMin(),
@@ -119,7 +133,7 @@ public final class WorkRouteFactory {
                         .or(() -> care.databaseProbe()
                                 .map(probe -> new ProbeRule(
                                         probe.asksBalance()
-                                                ? new DatabaseBalanceProbe(route, probe, tools.nanos())
+                                                ? ShopProbes.open(route, probe, tools.nanos(), withEmbeddedSchema)
                                                 : new DatabaseProbe(route, probe, tools.nanos()),
                                         probe.after(),
                                         probe.batch(),

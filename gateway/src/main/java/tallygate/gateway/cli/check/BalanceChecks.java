@@ -1,75 +1,83 @@
 package tallygate.gateway.cli.check;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.LongFunction;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 import tallygate.callback.Sentence;
 import tallygate.callback.handler.BalanceProbe;
 import tallygate.callback.handler.ShopBalance;
-import tallygate.config.DatabaseProbeConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.RouteConfig;
-import tallygate.gateway.bootstrap.factory.ClientOptionsLoader;
-import tallygate.gateway.bootstrap.factory.WorkRouteFactory;
+import tallygate.config.text.Language;
+import tallygate.gateway.bootstrap.factory.DatabaseSource;
+import tallygate.gateway.bootstrap.factory.ShopProbes;
+import tallygate.gateway.cli.check.Checkpoint.BilingualText;
+import tallygate.gateway.cli.reconcile.ShopComparisonClient;
+import tallygate.gateway.cli.support.AdminApiMixin;
+import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.local.DatabaseBalanceProbe;
 import tallygate.gateway.local.ShopQuery;
+import tallygate.gateway.privacy.DisplayText;
+import tallygate.gateway.probe.BalanceResult;
+import tallygate.gateway.probe.ComparisonSummary;
 
 /** Tries a route's probe for balances. An unreachable shop leaves it unproven. */
 final class BalanceChecks {
     /** An order's balance, and by how much the test deliveries should have changed it by then. */
     record Reading(ShopBalance balance, long changeMinor) {}
 
-    private final String route;
-    private final Supplier<BalanceProbe> probes;
+    private static final int LATEST_ORDERS = 20;
+    private static final int PARTS_MAX = 10;
 
-    private BalanceChecks(String route, Supplier<BalanceProbe> probes) {
+    private final RouteConfig route;
+    private final GatewayConfig config;
+
+    private BalanceChecks(RouteConfig route, GatewayConfig config) {
         this.route = route;
-        this.probes = probes;
+        this.config = config;
     }
 
     /** Empty if the route's probe cannot ask for balances. */
     static Optional<BalanceChecks> of(RouteConfig route, GatewayConfig config) {
-        Optional<Supplier<BalanceProbe>> byUrl = route.care()
-                .probe()
-                .map(probe -> () -> WorkRouteFactory.httpProbe(
-                        probe, ReceiverChecks.tools(ClientOptionsLoader.load(config.outbound()))));
-        return byUrl.map(probes -> new BalanceChecks(route.name(), probes))
-                .or(() -> route.care()
-                        .databaseProbe()
-                        .filter(DatabaseProbeConfig::asksBalance)
-                        .map(query -> of(route.name(), query)));
+        return ShopProbes.digest(route).map(_ -> new BalanceChecks(route, config));
     }
 
-    static BalanceChecks of(String route, DatabaseProbeConfig query) {
-        return new BalanceChecks(route, () -> new DatabaseBalanceProbe(route, query, System::nanoTime));
+    private BalanceProbe open() {
+        return ShopProbes.open(
+                        route,
+                        ShopProbes.tools(config),
+                        database -> DatabaseSource.withEmbeddedSchema(database, config))
+                .orElseThrow();
     }
 
     ShopBalance read(String order) throws InterruptedException {
-        try (BalanceProbe probe = probes.get()) {
+        try (BalanceProbe probe = open()) {
             ShopBalance balance = probe instanceof DatabaseBalanceProbe query
                     ? query.check(order).reply()
-                    : probe.balances(List.of(order)).getOrDefault(order, new ShopBalance.Unchecked());
+                    : probe.balances(Map.of(order, Instant.EPOCH)).getOrDefault(order, new ShopBalance.Unchecked());
             return probe.resolveNulls(Map.of(order, balance)).getOrDefault(order, balance);
         } catch (IllegalArgumentException e) {
             return new ShopBalance.Failed(Sentence.verbatim(String.valueOf(e.getMessage())));
         }
     }
 
-    /** Whether a query runs, and finds nothing for an order that does not exist. */
-    static ReceiverFinding unknownOrder(String route, DatabaseProbeConfig query) {
-        try (var probe = new DatabaseBalanceProbe(route, query, System::nanoTime)) {
-            ShopQuery.Checked<ShopBalance> checked = probe.check(BalanceProbe.NO_SUCH_ORDER);
+    /** Whether the route's query runs, and finds nothing for an order that does not exist. */
+    ReceiverFinding unknownOrder() {
+        try (var probe = (DatabaseBalanceProbe) open()) {
+            ShopQuery.Checked<ShopBalance> checked =
+                    ProbeChecks.invented(probe::check, ShopBalance.Failed.class::isInstance);
             return switch (checked.reply()) {
                 case ShopBalance.Failed(Sentence error) ->
                     checked.isUnreachable()
                             ? ReceiverFinding.unproven("probe.unreachable", error.english())
                             : ReceiverFinding.failed("probe.error", error.english());
-                case ShopBalance.Amount(long minor)
+                case ShopBalance.Amount(long minor, boolean _)
                 when minor != 0 -> ReceiverFinding.failed("balance.invented", BalanceProbe.NO_SUCH_ORDER, minor);
                 case ShopBalance.Amount _, ShopBalance.Null _, ShopBalance.Unchecked _ ->
                     ReceiverFinding.passed("balance.nothing");
@@ -79,31 +87,42 @@ final class BalanceChecks {
         }
     }
 
-    /**
-     * One order that agrees proves the probe.
-     *
-     * @param deliveredMinor by order, newest first; not empty
-     */
-    ReceiverFinding delivered(SequencedMap<String, Long> deliveredMinor) throws InterruptedException {
-        List<ReceiverFinding> findings = new ArrayList<>();
-        for (Map.Entry<String, Long> order : deliveredMinor.entrySet()) {
-            ShopBalance balance = read(order.getKey());
-            if (balance.equals(new ShopBalance.Amount(order.getValue()))) {
-                return ReceiverFinding.passed("balance.agrees", order.getKey(), order.getValue())
-                        .about(route);
-            }
-            findings.add(judge(
-                    order.getKey(),
-                    balance,
-                    minor -> ReceiverFinding.failed("balance.differs", order.getKey(), minor, order.getValue())));
+    /** Compares the latest orders, whose sums the running gateway gives, as {@code reconcile shop --dry-run} does. */
+    ReceiverFinding latestOrders(ApiAccess gateway) throws ApiAccess.Unreachable, InterruptedException {
+        var summary = new ComparisonSummary();
+        Optional<String> with = Optional.of(String.join(",", ShopProbes.sharing(config, route)));
+        Optional<String> after = Optional.empty();
+        int parts = 0;
+        try (BalanceProbe probe = open()) {
+            do {
+                JsonNode part = AdminApiMixin.body(gateway.get(
+                        ShopComparisonClient.path(route.name(), "balances", Map.of("after", after, "with", with))));
+                summary.add(ShopComparisonClient.askShop(part, probe, ShopProbes.batch(route)));
+                after = ShopComparisonClient.next(part);
+            } while (after.isPresent() && summary.total() < LATEST_ORDERS && ++parts < PARTS_MAX);
         }
-        return findings.getFirst().about(route);
+        Sentence text = Stream.concat(
+                        summary.differing().stream()
+                                .limit(1)
+                                .map(order -> Sentence.of("compared.first", ComparisonSummary.describe(order))),
+                        summary.sentences().stream())
+                .reduce(Sentence::then)
+                .orElseThrow();
+        ReceiverFinding.Kind kind = !summary.differing().isEmpty()
+                        || summary.failure().isPresent()
+                ? ReceiverFinding.Kind.FAILED
+                : summary.count(BalanceResult.AGREES) > 0 ? ReceiverFinding.Kind.PASSED : ReceiverFinding.Kind.UNPROVEN;
+        return new ReceiverFinding(
+                        kind,
+                        new BilingualText(
+                                DisplayText.text(text.english()), DisplayText.text(text.in(Language.CHINESE))))
+                .about(route.name());
     }
 
     /** For a route that takes no test deliveries. */
     ReceiverFinding show(String order) throws InterruptedException {
         return judge(order, read(order), minor -> ReceiverFinding.passed("balance.shown", order, minor))
-                .about(route);
+                .about(route.name());
     }
 
     /**
@@ -116,7 +135,7 @@ final class BalanceChecks {
         }
         List<Long> seen = new ArrayList<>();
         for (Reading reading : readings) {
-            if (!(reading.balance() instanceof ShopBalance.Amount(long minor))) {
+            if (!(reading.balance() instanceof ShopBalance.Amount(long minor, boolean _))) {
                 return Optional.of(
                         judge(order, reading.balance(), _ -> ReceiverFinding.unproven("balance.unchecked", order)));
             }
@@ -136,7 +155,7 @@ final class BalanceChecks {
 
     private static ReceiverFinding judge(String order, ShopBalance balance, LongFunction<ReceiverFinding> ofAmount) {
         return switch (balance) {
-            case ShopBalance.Amount(long minor) -> ofAmount.apply(minor);
+            case ShopBalance.Amount(long minor, boolean _) -> ofAmount.apply(minor);
             case ShopBalance.Failed(Sentence error) -> ReceiverFinding.failed("balance.error", order, error.english());
             case ShopBalance.Null _, ShopBalance.Unchecked _ -> ReceiverFinding.unproven("balance.unchecked", order);
         };

@@ -120,7 +120,8 @@ public final class CheckConfigCommand extends BaseCommand implements Callable<In
 
     private static List<ReceiverFinding> probes(GatewayConfig config) {
         return config.routes().values().stream()
-                .flatMap(route -> ProbeChecks.of(route).stream())
+                .flatMap(route -> ProbeChecks.of(route, config).stream())
+                .filter(probe -> probe.config().database().url().isPresent())
                 .map(ProbeChecks::unknownOrder)
                 .toList();
     }

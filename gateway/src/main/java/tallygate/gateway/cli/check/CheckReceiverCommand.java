@@ -104,7 +104,7 @@ public final class CheckReceiverCommand extends BaseCommand implements Callable<
                 .toList();
         List<ProbeChecks> probes = config.routes().values().stream()
                 .filter(route -> routeName.map(route.name()::equals).orElse(true))
-                .flatMap(route -> ProbeChecks.of(route).stream())
+                .flatMap(route -> ProbeChecks.of(route, config).stream())
                 .toList();
         if (routes.isEmpty() && probes.isEmpty()) {
             return fail(

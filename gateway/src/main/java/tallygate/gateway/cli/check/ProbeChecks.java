@@ -5,18 +5,19 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import tallygate.callback.EffectKind;
 import tallygate.callback.handler.BalanceProbe;
 import tallygate.callback.handler.OutcomeProbe.Answer;
 import tallygate.config.DatabaseProbeConfig;
+import tallygate.config.GatewayConfig;
 import tallygate.config.RouteConfig;
 import tallygate.config.text.Language;
+import tallygate.gateway.bootstrap.factory.DatabaseSource;
 import tallygate.gateway.cli.check.Checkpoint.BilingualText;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.local.DatabaseProbe;
@@ -27,30 +28,40 @@ import tallygate.gateway.task.work.OrderQuery;
 import tallygate.gateway.task.work.ProbeParameter;
 
 /** Tries a route's query on the shop's database. An unreachable database leaves it unproven. */
-record ProbeChecks(String route, DatabaseProbeConfig config) {
-    private static final int ORDERS_TRIED = 3;
-
-    static Optional<ProbeChecks> of(RouteConfig route) {
-        return route.care().databaseProbe().map(probe -> new ProbeChecks(route.name(), probe));
-    }
-
-    /** Empty unless the query is for balances. */
-    Optional<BalanceChecks> balances() {
-        return Optional.of(config)
-                .filter(DatabaseProbeConfig::asksBalance)
-                .map(query -> BalanceChecks.of(route, query));
+record ProbeChecks(String route, DatabaseProbeConfig config, Optional<BalanceChecks> balances) {
+    /** Empty also for the embedded database of a gateway that has never run. */
+    static Optional<ProbeChecks> of(RouteConfig route, GatewayConfig gateway) {
+        return route.care()
+                .databaseProbe()
+                .filter(probe -> probe.database().url().isPresent()
+                        || DatabaseSource.withEmbeddedSchema(probe.database(), gateway)
+                                .url()
+                                .isPresent())
+                .map(probe -> new ProbeChecks(route.name(), probe, BalanceChecks.of(route, gateway)));
     }
 
     ReceiverFinding unknownOrder() {
-        return config.asksBalance()
-                ? BalanceChecks.unknownOrder(route, config).about(route)
-                : ask(BalanceProbe.NO_SUCH_ORDER, false);
+        return balances.map(checks -> checks.unknownOrder().about(route))
+                .orElseGet(() -> ask(BalanceProbe.NO_SUCH_ORDER, false));
+    }
+
+    /** Asks about an order that does not exist. A column of UUIDs refuses a number, so it gets a second try. */
+    static <T> ShopQuery.Checked<T> invented(Function<String, ShopQuery.Checked<T>> query, Predicate<T> hasFailed) {
+        ShopQuery.Checked<T> byNumber = query.apply(BalanceProbe.NO_SUCH_ORDER);
+        if (byNumber.isUnreachable() || !hasFailed.test(byNumber.reply())) {
+            return byNumber;
+        }
+        ShopQuery.Checked<T> byUuid = query.apply(BalanceProbe.NO_SUCH_UUID);
+        return hasFailed.test(byUuid.reply()) ? byNumber : byUuid;
     }
 
     /** Tries the latest delivered payment, which the running gateway names, and counts those that cannot be checked. */
     List<ReceiverFinding> latestPayments(Path configFile) throws InterruptedException {
         List<JsonNode> delivered;
         try {
+            if (balances.isPresent()) {
+                return List.of(balances.get().latestOrders(ApiAccess.of(configFile)));
+            }
             delivered = latestDelivered(configFile);
         } catch (ApiAccess.Unreachable e) {
             return List.of(ReceiverFinding.unproven("probe.no-gateway", String.valueOf(e.getMessage()))
@@ -61,18 +72,11 @@ record ProbeChecks(String route, DatabaseProbeConfig config) {
             return List.of(ReceiverFinding.unproven("probe.no-order").about(route));
         }
         List<ReceiverFinding> findings = new ArrayList<>();
-        List<String> latest = events.stream()
+        events.stream()
                 .map(this::parameterOf)
                 .filter(value -> !value.isEmpty())
-                .distinct()
-                .limit(ORDERS_TRIED)
-                .toList();
-        if (!latest.isEmpty()) {
-            findings.add(
-                    config.asksBalance()
-                            ? BalanceChecks.of(route, config).delivered(sums(latest, delivered))
-                            : ask(latest.getFirst(), true));
-        }
+                .findFirst()
+                .ifPresent(latest -> findings.add(ask(latest, true)));
         var unchecked = UncheckedPayments.among(
                 ProbeParameter.of(config),
                 events.stream()
@@ -87,22 +91,6 @@ record ProbeChecks(String route, DatabaseProbeConfig config) {
                             .about(route));
         }
         return List.copyOf(findings);
-    }
-
-    private static SequencedMap<String, Long> sums(List<String> orders, List<JsonNode> delivered) {
-        SequencedMap<String, Long> sums = new LinkedHashMap<>();
-        orders.forEach(order -> sums.put(order, 0L));
-        for (JsonNode task : delivered) {
-            int sign = EffectKeys.kind(task.path("effectKey").asText(""))
-                    .map(EffectKind::sign)
-                    .orElse(0);
-            if (!task.path("test").asBoolean() && !task.hasNonNull("effectOf")) {
-                sums.computeIfPresent(
-                        task.path("bizId").asText(""),
-                        (_, sum) -> sum + sign * task.path("amountMinor").asLong());
-            }
-        }
-        return sums;
     }
 
     private String parameterOf(JsonNode task) {
@@ -147,7 +135,9 @@ record ProbeChecks(String route, DatabaseProbeConfig config) {
 
     private ReceiverFinding ask(String order, boolean isPaid) {
         try (var probe = new DatabaseProbe(route, config, System::nanoTime)) {
-            return judge(ReceiverFinding.text("probe." + probe.parameter().code(), order), probe.check(order), isPaid)
+            ShopQuery.Checked<OrderQuery.Reply> checked =
+                    isPaid ? probe.check(order) : invented(probe::check, reply -> reply.answer() == Answer.UNKNOWN);
+            return judge(ReceiverFinding.text("probe." + probe.parameter().code(), order), checked, isPaid)
                     .about(route);
         } catch (IllegalArgumentException e) {
             return ReceiverFinding.failed("probe.error", String.valueOf(e.getMessage()))

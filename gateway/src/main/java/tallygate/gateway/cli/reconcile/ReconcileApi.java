@@ -70,6 +70,7 @@ sealed interface ReconcileApi {
             var moves = new DiscrepancyMoves(
                     stores.discrepancies(), stores.reconcile().statements(), service, stores.sagaAdmin());
             routes.addAll(new DiscrepanciesApi(moves).routes());
+            routes.addAll(factory.shopComparisons().routes());
             return new Local(database, new AdminRouter(routes));
         }
 

@@ -11,6 +11,7 @@ import tallygate.gateway.cli.support.BaseCommand;
             ReconcileImportCommand.class,
             ReconcileRunCommand.class,
             ReconcileShowCommand.class,
+            ReconcileShopCommand.class,
             ReconcileAnswerCommand.class,
             ReconcileFetchCommand.class,
             ReconcileBackfillCommand.class
@@ -18,6 +19,6 @@ import tallygate.gateway.cli.support.BaseCommand;
 public final class ReconcileCommand extends BaseCommand implements Runnable {
     @Override
     public void run() {
-        throw usageError("missing subcommand: import, run, show, fetch, backfill");
+        throw usageError("missing subcommand: import, run, show, shop, answer, fetch, backfill");
     }
 }

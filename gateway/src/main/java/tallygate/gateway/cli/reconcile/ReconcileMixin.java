@@ -116,8 +116,13 @@ public final class ReconcileMixin {
         }
     }
 
+    /** @param unavailable gets the secrets that cannot be read */
+    Loading load(Problems unavailable) {
+        return ConfigFiles.loadWithoutSecrets(config, unavailable);
+    }
+
     private boolean isHeldByAGateway() {
-        if (!(ConfigFiles.loadWithoutSecrets(config, new Problems()) instanceof Loading.Loaded loaded)
+        if (!(load(new Problems()) instanceof Loading.Loaded loaded)
                 || DatabaseSource.external(loaded.config()).isPresent()) {
             return false;
         }

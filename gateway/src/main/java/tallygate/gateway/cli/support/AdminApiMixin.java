@@ -108,7 +108,7 @@ public final class AdminApiMixin {
     }
 
     /** Serialises JSON with control and bidirectional characters escaped. */
-    private static String json(JsonNode body) {
+    public static String json(JsonNode body) {
         StringBuilder safe = new StringBuilder();
         body.toString().chars().forEach(c -> {
             if (DisplayText.needsEscaping((char) c)) {

@@ -187,7 +187,8 @@ public final class WarmUp {
                         config.routes(),
                         tools,
                         route -> sagas.filter(_ -> route.handler() instanceof SagaHandlerConfig)
-                                .map(WarmUpSagas::handler)),
+                                .map(WarmUpSagas::handler),
+                        database -> database),
                 config,
                 name -> endpoints.endpoints().stream()
                         .filter(endpoint -> endpoint.name().equals(name))

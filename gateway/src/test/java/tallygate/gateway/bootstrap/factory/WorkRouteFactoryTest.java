@@ -23,7 +23,7 @@ class WorkRouteFactoryTest {
         Loading loading = GatewayConfig.parse(yaml, Path.of("/"), Map.of());
         var config = ((Loading.Loaded) loading).config();
         var tools = new HandlerTools(InstantSource.system(), System::nanoTime, new Random(1));
-        return WorkRouteFactory.of(config.routes(), tools, _ -> Optional.empty())
+        return WorkRouteFactory.of(config.routes(), tools, _ -> Optional.empty(), database -> database)
                 .getFirst();
     }
 

@@ -33,7 +33,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.blackbox.DatabaseGate;
+import tallygate.blackbox.Manual;
 import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.stepped.SteppedGateway;
+import tallygate.gateway.stepped.StubReceiver;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.project.InstalledPrograms;
 import tallygate.project.Repository;
@@ -94,8 +97,106 @@ class ReceiverGuideTest {
 
     @Test
     void thePhpReceiverAppliesEachEffectOnce() throws Exception {
+        check(php(guide.code("php")));
+    }
+
+    @Test
+    void theSubscriptionReceiverFollowsEachStepOfItsGuide() throws Exception {
+        Call receiver = php(guide.code("php")
+                .replace(
+                        "JSON_THROW_ON_ERROR);\n",
+                        "JSON_THROW_ON_ERROR);\n" + Manual.block("subscriptions.md", "php", "function note")));
+        try (Connection db = database.connect();
+                var gateway = new SteppedGateway(folder, """
+                    endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders }]
+                    routes: { orders: { effects: every-event, handler: { kind: http, url: "RECEIVER/orders" } } }
+                    """)) {
+            create(db, guide.code("sql") + Manual.block("subscriptions.md", "sql", "CREATE"));
+            insertOrder(db, "S-7");
+            gateway.receiver().respond("/orders", request -> relay(request, receiver));
+            var stripe = new Subscriber(gateway, db);
+
+            stripe.send(
+                    "checkout.session.completed",
+                    "'id':'cs_1','mode':'subscription','payment_status':'paid','client_reference_id':'S-7','invoice':'in_1','subscription':'sub_1'");
+            assertThat(stripe.pay(1)).isEqualTo("900 0 active 1000");
+            assertThat(stripe.pay(2)).isEqualTo("1800 0 active 2000");
+            assertThat(stripe.invoice("invoice.payment_failed", 3)).isEqualTo("1800 0 past-due 2000");
+            assertThat(stripe.pay(3)).isEqualTo("2700 0 active 3000");
+            assertThat(stripe.invoice("invoice.payment_failed", 3))
+                    .as("a late failure")
+                    .isEqualTo("2700 0 active 3000");
+            assertThat(stripe.send(
+                            "refund.created",
+                            "'id':'re_1','object':'refund','payment_intent':'pi_2','amount':900,'status':'succeeded'"))
+                    .isEqualTo("2700 900 active 3000");
+            assertThat(stripe.send(
+                            "customer.subscription.deleted",
+                            "'id':'sub_1','object':'subscription','status':'canceled','ended_at':2500"))
+                    .isEqualTo("2700 900 cancelled 3000");
+            assertThat(gateway.column("SELECT kind FROM discrepancy WHERE status <> 2"))
+                    .isEmpty();
+            assertThat(gateway.column("SELECT status FROM async_task")).containsOnly("2");
+            assertThat(gateway.get("/payments?q=cus_1").body())
+                    .contains("customer.subscription.deleted", "invoice.payment_failed");
+        }
+    }
+
+    /** Each step gives what is paid and refunded, the state, and the end of the paid time. */
+    private record Subscriber(SteppedGateway gateway, Connection db) {
+        String pay(int period) throws Exception {
+            send("payment_intent.succeeded", "'id':'pi_%d','amount_received':900".formatted(period));
+            invoice("invoice.paid", period);
+            return send(
+                    "invoice_payment.paid",
+                    "'id':'inpay_%1$d','invoice':'in_%1$d','amount_paid':900,'payment':{'payment_intent':'pi_%1$d'}"
+                            .formatted(period));
+        }
+
+        String invoice(String type, int period) throws Exception {
+            boolean isPaid = type.equals("invoice.paid");
+            return send(
+                    type,
+                    "'id':'in_%1$d','status':'%2$s','amount_due':900,'amount_paid':%3$d,'parent':{'subscription_details':{'subscription':'sub_1'}},'lines':{'data':[{'period':{'end':%1$d000}}]}"
+                            .formatted(period, isPaid ? "paid" : "open", isPaid ? 900 : 0));
+        }
+
+        String send(String type, String fields) throws Exception {
+            String event =
+                    "{'id':'evt_%1$d','type':'%2$s','livemode':true,'created':%1$d,'data':{'object':{'currency':'usd','customer':'cus_1',%3$s}}}"
+                            .formatted(gateway.now().getEpochSecond(), type, fields);
+            assertThat(gateway.stripe("shop", event.replace('\'', '"'))).isEqualTo(200);
+            gateway.advance(Duration.ofSeconds(15));
+            try (var select = db.prepareStatement(Manual.block("subscriptions.md", "sql", "past-due"))) {
+                select.setString(1, "S-7");
+                try (var row = select.executeQuery()) {
+                    return balance(db, "S-7") + (row.next() ? " " + row.getString(1) + " " + row.getLong(2) : "");
+                }
+            }
+        }
+    }
+
+    /** Signs anew, since the receiver's clock is not stepped. */
+    private static StubReceiver.Reply relay(StubReceiver.Request request, Call receiver) {
+        byte[] body = request.json().toString().getBytes(StandardCharsets.UTF_8);
+        try {
+            return StubReceiver.Reply.of(receiver.send(signed(request.key(), body), body));
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static void create(Connection db, String tables) throws SQLException {
+        for (String statement : tables.split(";\n")) {
+            try (var create = db.createStatement()) {
+                create.execute(statement);
+            }
+        }
+    }
+
+    private Call php(String code) throws Exception {
         InstalledPrograms.assumePhpWithMySql();
-        Files.writeString(folder.resolve("receiver.php"), guide.code("php"));
+        Files.writeString(folder.resolve("receiver.php"), code);
         int port = TestPorts.next();
         start(
                 port,
@@ -107,17 +208,13 @@ class ReceiverGuideTest {
                 "-S",
                 "127.0.0.1:" + port,
                 folder.resolve("receiver.php").toString());
-        check(over(port));
+        return over(port);
     }
 
     /** Refund before payment, copies, an order that comes late, a forgery, and a database that is away. */
     private void check(Call receiver) throws Exception {
         try (Connection db = database.connect()) {
-            for (String statement : guide.code("sql").split(";\n")) {
-                try (var create = db.createStatement()) {
-                    create.execute(statement);
-                }
-            }
+            create(db, guide.code("sql"));
             insertOrder(db, "order-1");
             Map<String, String> forged = new HashMap<>(signed("k1", event("shop:paid:pi_1", "order-1", 1000)));
             forged.put("webhook-signature", "v1," + Base64.getEncoder().encodeToString(new byte[32]));

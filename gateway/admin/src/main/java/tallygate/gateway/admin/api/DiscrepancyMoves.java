@@ -18,7 +18,7 @@ import tallygate.gateway.saga.store.SagaAdminStore;
 
 /**
  * Changes discrepancies for console and API. Resolving one accepts it, so the last one of a day has that day reconciled
- * again.
+ * again. So does reopening one, since the day's certificate may call it accepted.
  */
 public final class DiscrepancyMoves {
     private final DiscrepancyStore store;
@@ -48,14 +48,15 @@ public final class DiscrepancyMoves {
         }
         DiscrepancyStore.Moved moved = store.move(id, version, move, actor);
         if (moved instanceof DiscrepancyStore.Moved.Made(DiscrepancyRow after)
-                && move instanceof DiscrepancyMove.Resolve) {
+                && !(move instanceof DiscrepancyMove.Assign)) {
             String source = after.finding().source();
             after.finding()
                     .day()
-                    .filter(day -> store.list(DiscrepancyQuery.unsettled(1)
-                                    .ofAccount(source)
-                                    .ofDays(day, day))
-                            .isEmpty())
+                    .filter(day -> move instanceof DiscrepancyMove.Reopen
+                            || store.list(DiscrepancyQuery.unsettled(1)
+                                            .ofAccount(source)
+                                            .ofDays(day, day))
+                                    .isEmpty())
                     .filter(day -> !statements.files(source, day).isEmpty())
                     .ifPresent(day -> runAgain(service, source, Period.of(day)));
         }

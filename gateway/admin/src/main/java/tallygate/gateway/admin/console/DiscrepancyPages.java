@@ -246,7 +246,9 @@ public final class DiscrepancyPages {
         doubt.filter(_ -> context.may("operate")).ifPresent(section -> section.addAnswers(list));
         Listing shown = context.may("reconcile")
                 ? withForms(context, list, discrepancy, doubt.map(DoubtSection::report))
-                : list;
+                : discrepancy.status() == DiscrepancyStatus.RESOLVED || doubt.isPresent()
+                        ? list
+                        : list.remark(context.text("answer.who"));
         return views.table(call, shown);
     }
 

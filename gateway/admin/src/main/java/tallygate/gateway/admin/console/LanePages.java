@@ -28,6 +28,7 @@ import tallygate.gateway.node.LaneReading;
 import tallygate.gateway.operations.FormReports;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.operations.TimelineEntry;
+import tallygate.gateway.probe.RouteCheck;
 import tallygate.gateway.response.Responder;
 import tallygate.gateway.response.StoredForm;
 import tallygate.gateway.task.work.BackoffStore;
@@ -120,9 +121,15 @@ public final class LanePages {
                 .parent(context.text("common.routes"), "/lanes")
                 .link(context.text("route.pending-tasks"), "/tasks?status=pending&route=" + route)
                 .link(context.text("route.failed-tasks"), "/tasks?status=failed&route=" + route);
-        routeStatus
-                .check(lane.route())
-                .ifPresent(check -> list.remark(check.sentence().in(language)));
+        Optional<RouteCheck> check = routeStatus.check(lane.route());
+        check.ifPresent(one -> list.remark(one.sentence().in(language)));
+        if ((context.may("reconcile") || context.may("operate"))
+                && check.filter(RouteCheck::hasBalances).isPresent()) {
+            list.form(
+                    context.text("route.compare-title"),
+                    pathOf(lane.route()) + "/compare",
+                    context.text("route.compare"));
+        }
         routeStatus.uncheckedPayments(lane.route()).ifPresent(payments -> list.remark(payments.describe(language)));
         firstForm(context, lane).ifPresent(list::remark);
         lane.note(context).ifPresent(note -> list.note(note.text(), note.tone()));

@@ -12,6 +12,7 @@ import tallygate.gateway.admin.api.LedgerApi;
 import tallygate.gateway.admin.api.OrderQueriesApi;
 import tallygate.gateway.admin.api.PaymentListApi;
 import tallygate.gateway.admin.api.ReceivedRange;
+import tallygate.gateway.admin.api.TaskView;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.console.view.PaymentWording;
 import tallygate.gateway.admin.console.view.SagaWording;
@@ -23,12 +24,14 @@ import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentList;
 import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.store.OrderSagaState;
+import tallygate.gateway.task.TaskRow;
 
 /** The console's main list, which is also the target of its search. */
 public final class PaymentListPages {
@@ -43,6 +46,7 @@ public final class PaymentListPages {
     private final PaymentList payments;
     private final PaymentListApi orders;
     private final OrderQueriesApi queries;
+    private final OperationsStore operations;
     private final Predicate<String> namesATask;
 
     /** @param namesATask whether a text is exactly the order, event, transaction or id of some task */
@@ -51,7 +55,9 @@ public final class PaymentListPages {
             PaymentList payments,
             PaymentListApi orders,
             OrderQueriesApi queries,
+            OperationsStore operations,
             Predicate<String> namesATask) {
+        this.operations = operations;
         this.views = views;
         this.payments = payments;
         this.orders = orders;
@@ -81,6 +87,8 @@ public final class PaymentListPages {
         Map<String, String> given = new LinkedHashMap<>();
         FILTERS.forEach(name -> call.query(name).ifPresent(value -> given.put(name, value)));
         PaymentList.Found found = find(call, isTest);
+        List<TaskRow> events =
+                text.isEmpty() || call.query("after").isPresent() ? List.of() : operations.ofCustomer(text);
         if (given.isEmpty() && call.query("after").isEmpty()) {
             if (found.lines().isEmpty()
                     && found.next().isEmpty()
@@ -97,7 +105,7 @@ public final class PaymentListPages {
             if (found.lines().isEmpty() && orders.hasHistory(text)) {
                 return AdminResponse.seeOther(PaymentWording.address(text));
             }
-            if (!text.isEmpty() && found.lines().isEmpty() && namesATask.test(text)) {
+            if (!text.isEmpty() && found.lines().isEmpty() && events.isEmpty() && namesATask.test(text)) {
                 return AdminResponse.seeOther("/tasks?q=" + LocalUrls.encode(text));
             }
             if (found.lines().isEmpty() && text.matches("#[^#@]+")) {
@@ -125,6 +133,11 @@ public final class PaymentListPages {
                         filters,
                         "isFiltered",
                         !given.isEmpty(),
+                        "events",
+                        events.stream()
+                                .filter(task -> task.effectOf().isEmpty())
+                                .map(TaskView::of)
+                                .toList(),
                         "undone",
                         undone,
                         "reports",

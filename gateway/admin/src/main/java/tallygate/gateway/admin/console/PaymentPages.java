@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tallygate.gateway.admin.api.AdjustmentsApi;
 import tallygate.gateway.admin.api.LedgerApi;
 import tallygate.gateway.admin.api.LedgerQuery;
@@ -104,10 +105,31 @@ public final class PaymentPages {
                         order,
                         "paid",
                         isPaid ? Money.sums(onTarget) : "",
+                        "overdrawn",
+                        correction instanceof Correction.VoidMovement ? overdrawn(preview) : "",
                         "preview",
                         preview,
                         "needsApproval",
                         needsApproval));
+    }
+
+    /** What the order holds after a void, if that takes it below nothing; otherwise empty. */
+    private String overdrawn(Correction.Preview preview) {
+        return preview.entries().stream()
+                .filter(entry -> entry.amount().minor() < 0 && !entry.order().isEmpty())
+                .findFirst()
+                .map(reversal -> reversal.amount()
+                        .withMinor(Stream.concat(
+                                        adjustments.entriesOf(reversal.order()).stream()
+                                                .map(LedgerRow::amount),
+                                        preview.entries().stream().map(Entry::amount))
+                                .filter(amount -> amount.currency()
+                                        .equals(reversal.amount().currency()))
+                                .mapToLong(Money::minor)
+                                .sum()))
+                .filter(net -> net.minor() < 0)
+                .map(Money::text)
+                .orElse("");
     }
 
     private AdminResponse undoVoid(AdminRequest call) {

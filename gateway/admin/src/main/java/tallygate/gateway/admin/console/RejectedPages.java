@@ -211,7 +211,9 @@ public final class RejectedPages {
         PageContext context = views.context(call);
         RejectedRequest request = find(call);
         List<Row> rows = new ArrayList<>(facts(context, request));
-        rows.addAll(verdict(context, keys.explain(request.id())));
+        if (!request.result().startsWith("genuine")) {
+            rows.addAll(verdict(context, keys.explain(request.id())));
+        }
         Listing list = new Listing(
                         context,
                         context.text("rejected.rejected-webhook", request.id()),

@@ -118,9 +118,17 @@ public final class TaskPages {
                 .orElseThrow(() -> ProblemException.notFound("error.no-task", call.path("id")));
     }
 
-    /** A delivery without an order has the page to itself. */
+    /** A delivery without an order has the page to itself. Around a correction, the order that its payment is on now is meant. */
     private AdminResponse orderOfDelivery(AdminRequest call) {
         TaskRow task = find(call);
+        Optional<String> movedTo = call.query("current")
+                .or(() -> call.query("corrected"))
+                .map(_ -> ledger.correctionTargets(List.of(task.id())).get(task.id()))
+                .map(Correction.Target::order)
+                .filter(order -> !order.isEmpty() && !order.equals(task.bizId()));
+        if (movedTo.isPresent()) {
+            return order(call, orders.order(movedTo.get()), Stream.empty());
+        }
         return order(
                 call,
                 task.bizId().isEmpty() ? PaymentListApi.Order.NONE : orders.order(task.bizId()),

@@ -64,6 +64,16 @@ final class AdjustHandler extends ActionHandler<Adjust> {
          WHERE order_id = ? AND currency = ? HAVING MAX(delta_minor) > 0
         """;
 
+    /** Booking enters an adjustment a moment after its approval, or once its question is answered. */
+    private static final String NOT_ENTERED = """
+        SELECT h.task_id, h.kind, h.amount_minor, h.currency FROM hand_booking h FORCE INDEX (k_order)
+         WHERE h.order_id = ? AND h.task_id <> 0 AND h.state = 'OPEN'
+           AND NOT EXISTS (SELECT 1 FROM ledger_entry e FORCE INDEX (k_order)
+                            WHERE e.order_id = h.order_id AND e.effect_key = CONCAT(h.account, ':', h.kind, ':', h.reference))
+        """;
+
+    private record NotEntered(long task, String kind, Money amount) {}
+
     /**
      * @param obstacle why the adjustment is refused
      * @param payments those that it names, and those of its order unless it names its payment
@@ -126,8 +136,13 @@ final class AdjustHandler extends ActionHandler<Adjust> {
         if (action.kind() == EffectKind.REFUNDED
                 && plan.actions().questions().isEmpty()
                 && !plan.tasks().getFirst().payment().booking().isRestored()) {
+            long refunding = notEntered(session, action).stream()
+                    .filter(other -> other.kind().equals(action.kind().code())
+                            && other.amount().currency().equals(action.currency()))
+                    .mapToLong(other -> other.amount().minor())
+                    .sum();
             summary = summary.append(session.prepare(HELD_BY_ORDER, IdColumns.column(action.order()), action.currency())
-                    .first(row -> new Money(row.getLong("net"), action.currency()))
+                    .first(row -> new Money(row.getLong("net") - refunding, action.currency()))
                     .filter(held -> held.minor() < action.amountMinor())
                     .map(held -> Sentence.of(Adjust.EXCEEDS_PAYMENT, held.text()))
                     .orElse(Sentence.EMPTY));
@@ -208,6 +223,14 @@ final class AdjustHandler extends ActionHandler<Adjust> {
                 restored.isPresent() && asNew.actions().questions().isEmpty() ? planFor.apply(restored) : asNew);
     }
 
+    private static List<NotEntered> notEntered(JdbcSession session, Adjust action) throws SQLException {
+        return session.prepare(NOT_ENTERED, IdColumns.column(action.order()))
+                .list(row -> new NotEntered(
+                        row.getLong("task_id"),
+                        row.getString("kind"),
+                        new Money(row.getLong("amount_minor"), row.getString("currency"))));
+    }
+
     private static HandBooking booking(Adjust action, NewTask main) {
         return new HandBooking(
                 main.source(),
@@ -238,6 +261,7 @@ final class AdjustHandler extends ActionHandler<Adjust> {
         for (Payment payment : plan(session, action).map(Plan::payments).orElse(Set.of())) {
             states.add(Corrections.fingerprint(session, payment));
         }
+        notEntered(session, action).forEach(other -> states.add("adjustment " + other.task()));
         states.remove(Corrections.NOTHING_BOOKED);
         return String.join("\n", states);
     }

@@ -38,8 +38,11 @@ abstract class CorrectionHandler<A extends OperatorAction> extends ActionHandler
     final Proposal propose(JdbcSession session, TaskId task, String detail, Sentence action) throws SQLException {
         Correction.Preview preview = Corrections.preview(session, true, task, correction(detail));
         List<Entry> booked = preview.standing();
+        // The task of a voided event keeps the order that its payment was moved from.
+        boolean isRestoring = correction(detail) instanceof Correction.UndoVoid
+                && !preview.entries().isEmpty();
         Sentence present = booked.isEmpty()
-                ? TaskAmounts.summary(session, List.of(task))
+                ? TaskAmounts.summary(session, isRestoring ? List.of() : List.of(task))
                 : Sentence.of(
                         "effect.booked",
                         Money.sums(booked.stream().map(Entry::amount).toList()),

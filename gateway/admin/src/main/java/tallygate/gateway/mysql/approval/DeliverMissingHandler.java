@@ -18,6 +18,11 @@ final class DeliverMissingHandler extends ActionHandler<DeliverMissing> {
             "UPDATE discrepancy SET delivery = {delivery.approved} WHERE id = ? AND theirs_minor = ? AND delivery ="
                     + " {delivery.available} AND status <> {discrepancy.resolved}";
 
+    private static final String HAS_ARRIVED = """
+        SELECT 1 FROM approval a, discrepancy d, async_task t
+         WHERE a.id = ? AND d.id = ? AND t.effect_key = CONCAT(d.source, ':', d.reference) AND t.created_at >= a.requested_at
+        """;
+
     DeliverMissingHandler() {
         super(DeliverMissing.class, List.of(NAME), Permission.RECONCILE, Permission.OPERATE);
     }
@@ -31,9 +36,11 @@ final class DeliverMissingHandler extends ActionHandler<DeliverMissing> {
     @Override
     boolean applies(JdbcSession session, Approved request) throws SQLException {
         return MySqlDiscrepancyStore.find(session, request.objectId())
-                .filter(row -> row.status() != DiscrepancyStatus.RESOLVED
-                        && row.finding().delivery() == DiscrepancyFinding.Delivery.AVAILABLE)
-                .isPresent();
+                        .filter(row -> row.status() != DiscrepancyStatus.RESOLVED
+                                && row.finding().delivery() == DiscrepancyFinding.Delivery.AVAILABLE)
+                        .isPresent()
+                && !session.prepare(HAS_ARRIVED, request.id(), request.objectId())
+                        .exists();
     }
 
     @Override

@@ -3,6 +3,7 @@ package tallygate.gateway.mysql.operations;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,9 +20,11 @@ import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.order.CustomerSearch;
 import tallygate.gateway.mysql.task.AdminSql;
 import tallygate.gateway.mysql.task.OperatorUpdates;
 import tallygate.gateway.mysql.task.TaskRows;
@@ -40,6 +43,10 @@ import tallygate.gateway.task.TaskStatus;
 
 /** Runs the console's queries and audits payload reads. */
 public final class MySqlOperationsStore implements OperationsStore {
+    private static final int OF_CUSTOMER_MAX = 200;
+    private static final MultiRowSql BY_IDS =
+            MultiRowSql.of(AdminSql.tasks(" WHERE t.id IN ((…)) ORDER BY t.id DESC"), "?");
+
     private final Transactor transactor;
     private final PayloadCipher cipher;
 
@@ -57,7 +64,7 @@ public final class MySqlOperationsStore implements OperationsStore {
                         : new TaskIndexScan(session, search).run());
     }
 
-    private static List<TaskRow> byText(JdbcSession session, String text, TaskSearch search) throws SQLException {
+    private List<TaskRow> byText(JdbcSession session, String text, TaskSearch search) throws SQLException {
         Map<Long, TaskRow> found = new LinkedHashMap<>();
         Optional<TaskId> id = TaskId.parse(text);
         if (id.isPresent()) {
@@ -72,9 +79,27 @@ public final class MySqlOperationsStore implements OperationsStore {
         for (String source : search.sources()) {
             collect(found, session.prepare(AdminSql.tasks(OperationsSql.BY_EVENT), IdColumns.column(source), key));
         }
+        if (found.isEmpty()) {
+            return ofCustomer(session, text);
+        }
         // An event that was not sent is still found by its own id.
         List<TaskRow> sent = found.values().stream().filter(TaskRow::isDelivery).toList();
         return search.isDeliveriesOnly() && !sent.isEmpty() ? sent : List.copyOf(found.values());
+    }
+
+    @Override
+    public List<TaskRow> ofCustomer(String customer) {
+        return transactor.read("tasks of customer", session -> ofCustomer(session, customer));
+    }
+
+    private List<TaskRow> ofCustomer(JdbcSession session, String customer) throws SQLException {
+        List<TaskId> tasks = CustomerSearch.tasksOf(session, cipher.keys().customers(), customer, OF_CUSTOMER_MAX);
+        List<TaskRow> rows = new ArrayList<>();
+        for (List<TaskId> part : Batches.parts(tasks)) {
+            rows.addAll(TaskRows.read(session.prepare(BY_IDS.exactly(part.size()), part.toArray())));
+        }
+        rows.sort(Comparator.comparingLong((TaskRow row) -> row.id().value()).reversed());
+        return rows;
     }
 
     private static void collect(Map<Long, TaskRow> found, Params query) throws SQLException {

@@ -1,6 +1,6 @@
 package tallygate.gateway.mysql.payment;
 
-import java.util.Collection;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,8 +68,8 @@ final class CarelessShop extends SimulatedReceiver implements BalanceProbe {
     }
 
     @Override
-    public Map<String, ShopBalance> balances(Collection<String> orders) {
-        return orders.stream()
+    public Map<String, ShopBalance> balances(Map<String, Instant> orders) {
+        return orders.keySet().stream()
                 .collect(Collectors.toMap(
                         order -> order,
                         order -> new ShopBalance.Amount(

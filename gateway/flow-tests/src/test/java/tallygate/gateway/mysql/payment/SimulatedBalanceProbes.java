@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.mysql.GatewayStoreRig;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.PaymentTask;
+import tallygate.gateway.probe.BalanceContext;
 import tallygate.gateway.probe.BalanceProbes;
 import tallygate.gateway.probe.OutcomeProbeJob;
 import tallygate.gateway.runtime.RuntimeContext;
@@ -55,7 +57,11 @@ final class SimulatedBalanceProbes {
         var runtime =
                 new RuntimeContext(Clock.systemUTC(), () -> nanos, new SplittableRandom(0), new SimpleMeterRegistry());
         var stores = rig.stores();
-        var balances = new BalanceProbes(stores.balances(context), stores.admin(), context, runtime);
+        var balances = new BalanceProbes(
+                stores.balances(context),
+                stores.admin(),
+                new BalanceContext(context, _ -> Instant.EPOCH, (_, _) -> BalanceContext.Refund.NONE),
+                runtime);
         this.job = new OutcomeProbeJob(
                 stores.probes(),
                 stores.admin(),

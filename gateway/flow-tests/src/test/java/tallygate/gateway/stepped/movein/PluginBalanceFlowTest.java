@@ -34,7 +34,8 @@ class PluginBalanceFlowTest extends MovedInShop {
         }
         gateway.execute("INSERT INTO shop_orders VALUES ('A-1', 100), ('A-2', 70), ('A-3', 100)");
         settle();
-        assertThat(gateway.command("check-receiver").out()).contains("The balance of order A-2 is 7000 minor units");
+        assertThat(gateway.command("check-receiver").out())
+                .contains("The shop differs for order A-3", "Orders that agree: 2.");
         assertThat(gateway.command("check-receiver", "--order", "A-3").out())
                 .contains("The balance of order A-3 is 10000.");
         gateway.skip(Duration.ofMinutes(10));

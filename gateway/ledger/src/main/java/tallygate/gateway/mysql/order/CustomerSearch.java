@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.mysql.encryption.CustomerDigests;
@@ -21,7 +22,7 @@ import tallygate.gateway.payment.Payment;
 import tallygate.gateway.task.TaskId;
 
 /** Finds the payments of a customer, by the arrival of the latest event that names the customer. */
-final class CustomerSearch {
+public final class CustomerSearch {
     private static final Logger log = LoggerFactory.getLogger(CustomerSearch.class);
 
     private static final String NEXT_KEY =
@@ -60,6 +61,20 @@ final class CustomerSearch {
         return new Result(
                 search.withoutListed(payments, before),
                 tasks.size() > limit ? OptionalLong.of(page.getLast().value()) : OptionalLong.empty());
+    }
+
+    /** The latest tasks of the payments and subscriptions that name the customer, newest first, with or without an order. */
+    public static List<TaskId> tasksOf(JdbcSession session, CustomerDigests digests, String text, int limit)
+            throws SQLException {
+        List<TaskId> naming = new CustomerSearch(session, digests).tasks(text, Long.MAX_VALUE, limit);
+        return Stream.concat(
+                        naming.stream(),
+                        CustomerIndex.paymentsOf(session, naming).stream()
+                                .flatMap(payment -> payment.taskIds().stream()))
+                .distinct()
+                .sorted(Comparator.reverseOrder())
+                .limit(limit)
+                .toList();
     }
 
     /** Rows have several keys only if encryption was switched on later, or a key was missing for a while. */

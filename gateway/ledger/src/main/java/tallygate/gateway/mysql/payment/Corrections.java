@@ -2,6 +2,7 @@ package tallygate.gateway.mysql.payment;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +117,8 @@ public final class Corrections {
                                 && !event.booking()
                                         .order()
                                         .equals(task.booking().order()))
-                        .findFirst();
+                        .min(Comparator.comparing(
+                                event -> payment.isVoided(event.event().id())));
     }
 
     private static boolean isCorrectable(PaymentTask task) {

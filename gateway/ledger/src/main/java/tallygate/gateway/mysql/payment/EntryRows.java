@@ -54,9 +54,11 @@ final class EntryRows {
     private EntryRows() {}
 
     /** The live entries of some orders. */
-    static MultiRowSql ofOrders(int limit) {
+    static MultiRowSql ofOrders(int limit, boolean withTests) {
         return MultiRowSql.of(
-                SELECT.formatted("k_order") + " WHERE NOT is_test AND order_id IN ((…)) LIMIT " + limit, "?");
+                SELECT.formatted("k_order") + " WHERE " + (withTests ? "" : "NOT is_test AND ")
+                        + "order_id IN ((…)) LIMIT " + limit,
+                "?");
     }
 
     /** The rows that have the primary keys of these. */

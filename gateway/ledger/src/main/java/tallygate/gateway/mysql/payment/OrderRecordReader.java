@@ -28,7 +28,8 @@ public final class OrderRecordReader {
     private static final int ROWS_MAX = 5_000;
 
     private static final MultiRowSql TASKS = AdminSql.ofOrders(ROWS_MAX);
-    private static final MultiRowSql ENTRIES = EntryRows.ofOrders(ROWS_MAX);
+    private static final MultiRowSql ENTRIES = EntryRows.ofOrders(ROWS_MAX, false);
+    private static final MultiRowSql ENTRIES_WITH_TESTS = EntryRows.ofOrders(ROWS_MAX, true);
     private static final MultiRowSql MISSING = MultiRowSql.of("""
         SELECT biz_id FROM discrepancy
          WHERE kind = 'effect-missing' AND status <> {discrepancy.resolved} AND biz_id IN ((…))
@@ -51,7 +52,8 @@ public final class OrderRecordReader {
      * @param keys distinct orders in the form of {@link IdColumns#text}; at most {@link MultiRowSql#MAX}
      * @return the records of each
      */
-    public static Map<String, OrderRecords> read(JdbcSession session, List<String> keys) throws SQLException {
+    public static Map<String, OrderRecords> read(JdbcSession session, List<String> keys, boolean withTests)
+            throws SQLException {
         List<byte[]> columns =
                 keys.stream().map(key -> key.getBytes(StandardCharsets.UTF_8)).toList();
         // Tasks first: an entry that is booked in between then makes a difference, and hides none.
@@ -59,15 +61,16 @@ public final class OrderRecordReader {
         for (List<byte[]> part : Batches.parts(columns)) {
             tasks.addAll(TaskRows.read(session.prepare(TASKS.exactly(part.size()), part.toArray())));
         }
-        List<StoredEntry> entries = Batches.list(session, ENTRIES, columns, EntryRows::read);
+        List<StoredEntry> entries =
+                Batches.list(session, withTests ? ENTRIES_WITH_TESTS : ENTRIES, columns, EntryRows::read);
         Map<String, OrderRecords> records = new HashMap<>();
         if (tasks.size() >= ROWS_MAX || entries.size() >= ROWS_MAX) {
             if (keys.size() == 1) {
                 return Map.of(
                         keys.getFirst(), new OrderRecords(keys.getFirst(), List.of(), List.of(), false, false, false));
             }
-            records.putAll(read(session, keys.subList(0, keys.size() / 2)));
-            records.putAll(read(session, keys.subList(keys.size() / 2, keys.size())));
+            records.putAll(read(session, keys.subList(0, keys.size() / 2), withTests));
+            records.putAll(read(session, keys.subList(keys.size() / 2, keys.size()), withTests));
             return Map.copyOf(records);
         }
         var rows = new PaymentRows(session, false);

@@ -30,6 +30,8 @@ import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.payment.BegunRefunds;
 import tallygate.gateway.mysql.payment.OrderRecordReader;
 import tallygate.gateway.mysql.task.ProbeScheduler;
+import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.probe.BalanceResult;
 import tallygate.gateway.probe.BalanceStore;
 import tallygate.gateway.probe.OrderRecords;
 import tallygate.gateway.task.TaskId;
@@ -43,7 +45,8 @@ public final class MySqlBalanceStore implements BalanceStore {
     private static final String DUE = """
         SELECT order_id FROM balance_probe FORCE INDEX (k_due)
          WHERE route = ? AND due_at <= UTC_TIMESTAMP(3)
-           AND state IN ({balance.waiting}, {balance.differs}, {balance.failing}, {balance.accepted}, {balance.incomparable})
+           AND state IN ({balance.waiting}, {balance.differs}, {balance.failing}, {balance.accepted}, {balance.incomparable},
+                         {balance.refunded})
          LIMIT ? FOR UPDATE SKIP LOCKED
         """;
 
@@ -95,7 +98,30 @@ public final class MySqlBalanceStore implements BalanceStore {
         """;
 
     private static final String STANDING =
-            "SELECT route, gives_balances, has_said_yes FROM probe_query WHERE digest = ?";
+            "SELECT route, gives_balances, has_said_yes, recent_orders, recent_uncompared, uncompared_reason FROM"
+                    + " probe_query WHERE digest = ?";
+
+    /** Halving lets the older orders fade. */
+    private static final String COUNT = """
+        UPDATE probe_query
+           SET recent_uncompared = recent_uncompared DIV IF(recent_orders > 100, 2, 1) + ?,
+               recent_orders = recent_orders DIV IF(recent_orders > 100, 2, 1) + ?,
+               uncompared_reason = COALESCE(NULLIF(?, ''), uncompared_reason)
+         WHERE route = ? AND digest = ?
+        """;
+
+    private static final String ENTRIES = """
+        SELECT e.occurred_at, e.effect_key, e.order_id,
+               e.order_id <> '' AND NOT EXISTS (
+                   SELECT 1 FROM ledger_entry l FORCE INDEX (k_order)
+                    WHERE l.order_id = e.order_id AND l.occurred_at >= e.occurred_at AND l.occurred_at < ?
+                      AND (l.occurred_at > e.occurred_at OR l.effect_key > e.effect_key)) AS is_latest
+          FROM (SELECT occurred_at, effect_key, order_id FROM ledger_entry FORCE INDEX (PRIMARY)
+                 WHERE occurred_at >= ? AND (occurred_at < ? OR (occurred_at = ? AND effect_key < ?))
+                 ORDER BY occurred_at DESC, effect_key DESC LIMIT ?) e
+         ORDER BY e.occurred_at DESC, e.effect_key DESC
+        """;
+
     private static final String NO_BALANCE = "UPDATE probe_query SET gives_balances = FALSE WHERE digest = ?";
     private static final String RECORD = """
         INSERT INTO probe_query (route, digest, gives_balances) VALUES (?, ?, TRUE)
@@ -126,16 +152,19 @@ public final class MySqlBalanceStore implements BalanceStore {
     }
 
     @Override
-    public List<Order> read(Set<String> routes, Collection<String> orders) {
+    public List<Order> read(Set<String> routes, Collection<String> orders, boolean withTests) {
         List<String> keys = orders.stream()
                 .map(order -> IdColumns.isDigest(order) ? order : IdColumns.text(order))
                 .distinct()
                 .toList();
-        return keys.isEmpty() ? List.of() : database.read("read probed orders", session -> read(session, routes, keys));
+        return keys.isEmpty()
+                ? List.of()
+                : database.read("read probed orders", session -> read(session, routes, keys, withTests));
     }
 
     /** Reads the questions first, so that a movement which the records lack has changed their versions. */
-    private static List<Order> read(JdbcSession session, Set<String> routes, List<String> keys) throws SQLException {
+    private static List<Order> read(JdbcSession session, Set<String> routes, List<String> keys, boolean withTests)
+            throws SQLException {
         Map<String, List<Question>> questions = new HashMap<>();
         Batches.forEach(
                 session, QUESTIONS, keys.stream().map(MySqlBalanceStore::column).toList(), row -> {
@@ -156,7 +185,7 @@ public final class MySqlBalanceStore implements BalanceStore {
                 .toList();
         Map<Long, DiscrepancyRow> reports = new HashMap<>();
         Batches.list(session, REPORTS, ids, DiscrepancyRows::row).forEach(report -> reports.put(report.id(), report));
-        Map<String, OrderRecords> records = OrderRecordReader.read(session, keys);
+        Map<String, OrderRecords> records = OrderRecordReader.read(session, keys, withTests);
         Instant now = session.prepare("SELECT UTC_TIMESTAMP(3) AS now").one(row -> row.instant("now"));
         List<Order> orders = new ArrayList<>();
         records.forEach((key, own) -> {
@@ -280,13 +309,54 @@ public final class MySqlBalanceStore implements BalanceStore {
                 row -> new Standing(
                         row.getBoolean("gives_balances"),
                         row.getBoolean("has_said_yes"),
-                        Set.of(row.getString("route"))),
+                        Set.of(row.getString("route")),
+                        new Recent(
+                                row.getInt("recent_orders"),
+                                row.getInt("recent_uncompared"),
+                                BalanceResult.of(row.getString("uncompared_reason")))),
                 STANDING,
                 digest);
         return new Standing(
                 routes.stream().anyMatch(Standing::givesBalances),
                 routes.stream().anyMatch(Standing::hasAgreed),
-                routes.stream().flatMap(one -> one.routes().stream()).collect(Collectors.toSet()));
+                routes.stream().flatMap(one -> one.routes().stream()).collect(Collectors.toSet()),
+                routes.stream().map(Standing::recent).reduce(Recent.NONE, Recent::plus));
+    }
+
+    @Override
+    public void count(String route, String digest, Recent more) {
+        database.update(
+                "count compared orders",
+                COUNT,
+                more.uncompared(),
+                more.orders(),
+                more.reason().map(BalanceResult::code).orElse(""),
+                route,
+                digest);
+    }
+
+    @Override
+    public Keys ordersOf(Instant from, Instant until, Optional<LedgerStore.Cursor> after, int entries) {
+        record Found(LedgerStore.Cursor place, String order, boolean isLatest) {}
+        LedgerStore.Cursor start = after.orElse(new LedgerStore.Cursor(until, ""));
+        List<Found> found = database.list(
+                "list the orders of a period",
+                row -> new Found(
+                        new LedgerStore.Cursor(row.instant("occurred_at"), row.text("effect_key")),
+                        row.text("order_id"),
+                        row.getBoolean("is_latest")),
+                ENTRIES,
+                until,
+                from,
+                start.time(),
+                start.time(),
+                column(start.effectKey()),
+                entries);
+        return new Keys(
+                found.stream().filter(Found::isLatest).map(Found::order).toList(),
+                found.size() < entries
+                        ? Optional.empty()
+                        : Optional.of(found.getLast().place()));
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import tallygate.gateway.probe.BalanceContext;
 import tallygate.gateway.provider.AskableAccounts;
 
 /** Asks about an order at once, for an operator. This also works for an order that was never reported. Thread-safe. */
@@ -69,6 +70,23 @@ public final class OrderQueryService {
             results.add(new Result(one.getKey(), answer));
         }
         return results;
+    }
+
+    /** Asks those of the accounts that can be asked, unless queries are left to operators. */
+    public BalanceContext.Refund unbookedRefund(String order, Set<String> paidAt) throws InterruptedException {
+        AskableAccounts askable = accounts.get();
+        List<String> asked = paidAt.stream()
+                .filter(account -> askable.isOn() && askable.endpoints().containsKey(account))
+                .toList();
+        List<OrderAnswer.Kind> answers = ask(order, asked, true).stream()
+                .map(result -> result.answer().kind())
+                .toList();
+        if (answers.contains(OrderAnswer.Kind.REFUND_MISSING)) {
+            return BalanceContext.Refund.UNBOOKED;
+        }
+        return answers.contains(OrderAnswer.Kind.NO_ANSWER)
+                ? BalanceContext.Refund.NO_ANSWER
+                : BalanceContext.Refund.NONE;
     }
 
     /** The queries about the order in the last week, scheduled or not, by account. */

@@ -78,6 +78,7 @@ public final class QuestionView {
         // Whoever cannot give both answers still reads what they are.
         return list.forms.size() < (isTooLate ? 1 : 2)
                 ? list.note(context.text(discrepancy.finding().sentence()), "wait")
+                        .remark(context.text(isTooLate ? "answer.who" : "question.who"))
                 : list;
     }
 
