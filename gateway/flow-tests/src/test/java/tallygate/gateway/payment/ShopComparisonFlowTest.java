@@ -148,8 +148,8 @@ class ShopComparisonFlowTest extends ProbedShop {
         assertThat(compare().err()).contains("has no probe that gives balances");
         assertThat(gateway.post("/api/v1/lanes/orders/compare?sql=SELECT+1", "{}")
                         .status())
-                .isEqualTo(400);
-        assertThat(gateway.post("/api/v1/lanes/orders/compare", "{}").status()).isEqualTo(409);
+                .as("the API takes no query, so the route has no probe")
+                .isEqualTo(409);
         assertThat(rows() + gateway.number("SELECT COUNT(*) FROM discrepancy")).isZero();
     }
 
@@ -297,5 +297,23 @@ class ShopComparisonFlowTest extends ProbedShop {
 
         assertThat(List.of(compare().out(), compare("--dry-run").out()))
                 .allMatch(out -> out.contains("order A: ledger EUR 50.00, shop EUR 100.00"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"original, 5000, 0", "original, 3000, 0", "original, 1000, 1", "envelope, 5000, 1", "envelope, 3000, 0"
+    })
+    void onlyAnUnchangedShopMayLackItsChargebacks(String format, long shopMinor, int exit) throws Exception {
+        startUnproven(Via.SQL);
+        gateway.receiver().respond("/orders", 200);
+        gateway.reload(config(probe(Via.SQL)).replace("kind: http,", "kind: http, format: " + format + ","));
+        pay("A", 5000);
+        send(
+                "shop",
+                "D",
+                "charge.dispute.funds_withdrawn",
+                "'id':'dp_1','object':'dispute','status':'needs_response','payment_intent':'pi_A','amount':2000,'currency':'eur'");
+        set("A", shopMinor);
+
+        assertThat(compare().out()).contains("That differ: %d. Skipped: 0.".formatted(exit));
     }
 }

@@ -160,7 +160,7 @@ public final class BalanceProbes {
         }
         if (!review.asksBalances()) {
             // Booking has scheduled these without knowing that.
-            store.forget(store.read(Set.of(route), store.claim(route, batch, IDLE_REVIEW_INTERVAL)));
+            store.forget(store.read(Set.of(route), store.claim(route, batch, IDLE_REVIEW_INTERVAL), false));
         }
         if (review.asksBalances() && books.isFirst()) {
             alerts.update(
