@@ -214,9 +214,8 @@ class AnswerFlowTest {
         String event = """
             {"id":"evt_A","type":"payment_intent.succeeded","livemode":true,"created":%d,
              "data":{"object":{"id":"pi_A","amount_received":4500,"currency":"eur","metadata":{"order_id":"A"}}}}
-            """;
-        assertThat(gateway.stripe("shop", event.formatted(gateway.now().getEpochSecond())))
-                .isEqualTo(200);
+            """.formatted(gateway.now().getEpochSecond());
+        assertThat(gateway.stripe("shop", event)).isEqualTo(200);
 
         gateway.runUntilIdle();
         assertThat(open()).containsExactly("callback-missing");

@@ -131,8 +131,9 @@ class ShopComparisonFlowTest extends ProbedShop {
         gateway.reload(config(""));
         habit = Habit.DOUBLES;
         String event =
-                "{'id':'evt_T','type':'payment_intent.succeeded','livemode':false,'created':%d,'data':{'object':{'id':'pi_T','amount_received':900,'currency':'eur','metadata':{'order_id':'T'}}}}";
-        gateway.stripe("shop", event.formatted(gateway.now().getEpochSecond()).replace('\'', '"'));
+                "{'id':'evt_T','type':'payment_intent.succeeded','livemode':false,'created':%d,'data':{'object':{'id':'pi_T','amount_received':900,'currency':'eur','metadata':{'order_id':'T'}}}}"
+                        .formatted(gateway.now().getEpochSecond());
+        gateway.stripe("shop", event.replace('\'', '"'));
         gateway.advance(Duration.ofSeconds(5));
 
         assertThat(tryQuery("--dry-run", BALANCE).out()).contains("order T: ledger EUR 9.00, shop EUR 18.00");

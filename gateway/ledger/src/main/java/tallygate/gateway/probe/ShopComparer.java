@@ -69,7 +69,7 @@ public final class ShopComparer {
         BalanceStore.Keys keys = store.ordersOf(part.from(), part.until(), part.after(), part.entries());
         BalanceContext remembering = context.remembering();
         List<BalanceStore.Order> orders = new ArrayList<>(store.read(routes, keys.orders(), true));
-        orders.sort(Comparator.comparing(order -> keys.orders().indexOf(order.key())));
+        orders.sort(Comparator.comparingInt(order -> keys.orders().indexOf(order.key())));
         List<ExpectedBalance> expected = new ArrayList<>();
         List<OrderComparison> skipped = new ArrayList<>();
         for (BalanceStore.Order order : orders) {

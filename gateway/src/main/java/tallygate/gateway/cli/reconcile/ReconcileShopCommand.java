@@ -162,7 +162,7 @@ final class ReconcileShopCommand extends BaseCommand implements Callable<Integer
                     System::nanoTime,
                     embedded);
         } catch (IllegalArgumentException e) {
-            throw usageError(text("shop.unusable", e.getMessage()));
+            throw usageError(text("shop.unusable", String.valueOf(e.getMessage())));
         }
     }
 
