@@ -53,7 +53,7 @@ final class EntryRows {
 
     private EntryRows() {}
 
-    /** The live entries of some orders. */
+    /** The entries of some orders. */
     static MultiRowSql ofOrders(int limit, boolean withTests) {
         return MultiRowSql.of(
                 SELECT.formatted("k_order") + " WHERE " + (withTests ? "" : "NOT is_test AND ")
