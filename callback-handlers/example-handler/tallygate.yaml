@@ -19,10 +19,8 @@ routes:
       class: com.example.PaidOrders
       database: {}  # in production: url, username and password of the database of your orders
       settings: { minor-units-per-point: "10" }
-    # In production, also compare each order's balance with the ledger:
-    # probe:
-    #   database: { url: "jdbc:mysql://db/shop", username: reader, password: "${file:secrets/shop-reader}" }
-    #   balance-sql: SELECT net_minor FROM orders WHERE order_no = ?
+    # Also compare each order's balance in that database with the ledger:
+    # probe: { balance-sql: "SELECT net_minor FROM orders WHERE order_no = ?" }
   notifications:
     events: ["effect:*"]
     handler: { kind: local, class: com.example.Notifications }

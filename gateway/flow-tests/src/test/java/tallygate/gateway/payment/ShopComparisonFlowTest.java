@@ -31,7 +31,7 @@ class ShopComparisonFlowTest extends ProbedShop {
 
     private CommandResult tryQuery(String mode, String sql) throws IOException {
         var database = gateway.database().settings();
-        String password = Files.writeString(folder.resolve("reader"), database.password() + "\n")
+        String password = Files.writeString(folder.resolve("reader"), "\uFEFF" + database.password() + "\r\n")
                 .toString();
         return compare(
                 mode,
@@ -121,7 +121,7 @@ class ShopComparisonFlowTest extends ProbedShop {
 
         assertThat(compare("--json").out()).contains("\"agreeing\":4,\"differing\":[],\"skipped\":{}");
         assertThat(compare("--since", "2020-01-01", "--until", "2020-01-02").out())
-                .contains("no order in this period");
+                .contains("Nothing was compared", "Test payments count only in a dry run");
         assertThat(gateway.get("/lanes/orders").body()).contains("Checked by balance");
     }
 
@@ -146,6 +146,8 @@ class ShopComparisonFlowTest extends ProbedShop {
         assertThat(gateway.number("SELECT COUNT(*) FROM shop_orders")).isOne();
         assertThat(tryQuery("--dry-run", "SELECT 1").err()).contains("has no ? for the order number");
         assertThat(tryQuery("--json", BALANCE).err()).contains("--sql needs --dry-run");
+        assertThat(compare("--until", "2020-01-01").exit()).isEqualTo(64);
+        assertThat(compare("--since", "7days").exit()).isEqualTo(64);
         assertThat(compare().err()).contains("has no probe that gives balances");
         assertThat(gateway.post("/api/v1/lanes/orders/compare?sql=SELECT+1", "{}")
                         .status())

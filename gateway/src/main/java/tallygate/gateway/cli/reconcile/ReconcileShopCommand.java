@@ -6,7 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +28,9 @@ import tallygate.config.HandlerDatabaseConfig;
 import tallygate.config.Loading;
 import tallygate.config.RouteConfig;
 import tallygate.config.source.Problems;
+import tallygate.config.text.Decoding;
 import tallygate.config.value.Secret;
+import tallygate.gateway.admin.web.GivenTime;
 import tallygate.gateway.bootstrap.factory.DatabaseSource;
 import tallygate.gateway.bootstrap.factory.ShopProbes;
 import tallygate.gateway.cli.support.AdminApiMixin;
@@ -78,10 +83,7 @@ final class ReconcileShopCommand extends BaseCommand implements Callable<Integer
 
     @Override
     public Integer call() throws InterruptedException {
-        if ((sql.isPresent() && !isDryRun)
-                || (databaseUrl.isPresent() ? sql.isEmpty() : username.isPresent() || passwordFile.isPresent())) {
-            throw usageError(text("shop.usage"));
-        }
+        checkOptions();
         var unavailable = new Problems();
         Loading loading = common.load(unavailable);
         if (!(loading instanceof Loading.Loaded loaded)) {
@@ -109,6 +111,27 @@ final class ReconcileShopCommand extends BaseCommand implements Callable<Integer
         });
     }
 
+    private void checkOptions() {
+        if (sql.isPresent() && !isDryRun) {
+            throw usageError(text("shop.sql-needs-dry-run"));
+        }
+        if (databaseUrl.isPresent() ? sql.isEmpty() : username.isPresent() || passwordFile.isPresent()) {
+            throw usageError(text("shop.usage"));
+        }
+        Instant from = time(since).start(ZoneOffset.UTC);
+        if (until.filter(end -> !from.isBefore(time(end).end(ZoneOffset.UTC))).isPresent()) {
+            throw usageError(text("shop.reversed"));
+        }
+    }
+
+    private GivenTime time(String given) {
+        try {
+            return GivenTime.parse(given);
+        } catch (DateTimeException _) {
+            throw usageError(text("shop.no-time", given));
+        }
+    }
+
     /** Without a name, the only route that can be meant. */
     private RouteConfig route(GatewayConfig config) {
         List<RouteConfig> candidates = config.routes().values().stream()
@@ -117,8 +140,9 @@ final class ReconcileShopCommand extends BaseCommand implements Callable<Integer
                         .orElse(sql.isPresent() || ShopProbes.digest(route).isPresent()))
                 .toList();
         if (candidates.size() != 1 && (routeName.isPresent() || !candidates.isEmpty())) {
-            throw usageError(
-                    text("shop.which-route", String.join(", ", config.routes().keySet())));
+            throw usageError(text(
+                    routeName.isPresent() ? "shop.no-route" : "shop.which-route",
+                    String.join(", ", config.routes().keySet())));
         }
         if (candidates.isEmpty()
                 || (sql.isEmpty() && ShopProbes.digest(candidates.getFirst()).isEmpty())) {
@@ -178,7 +202,8 @@ final class ReconcileShopCommand extends BaseCommand implements Callable<Integer
             throw usageError(text("shop.no-database"));
         }
         Optional<Secret> password = passwordFile.isPresent()
-                ? Optional.of(new Secret(Files.readString(passwordFile.get()).strip()))
+                ? Optional.of(new Secret(
+                        Decoding.utf8(Files.readAllBytes(passwordFile.get())).strip()))
                 : Optional.empty();
         return new HandlerDatabaseConfig(databaseUrl.map(Secret::new), username, password, 1);
     }

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.UUID;
 import picocli.CommandLine.Option;
 import tallygate.config.GatewayLocation;
+import tallygate.config.text.Decoding;
 import tallygate.config.text.Language;
 import tallygate.gateway.json.PlainJson;
 
@@ -165,7 +166,7 @@ public final class ApiAccess {
         URI target = base.resolve(path);
         Path file = tokenFile.isPresent() ? tokenFile.get() : locate().dataDir().resolve("management-token");
         try {
-            String token = Files.readString(file, StandardCharsets.US_ASCII).strip();
+            String token = Decoding.utf8(Files.readAllBytes(file)).strip();
             return HttpRequest.newBuilder(target)
                     .timeout(TIMEOUT)
                     .header("Authorization", "Bearer " + token)

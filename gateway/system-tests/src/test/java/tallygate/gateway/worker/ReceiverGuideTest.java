@@ -114,26 +114,28 @@ class ReceiverGuideTest {
             create(db, guide.code("sql") + Manual.block("subscriptions.md", "sql", "CREATE"));
             insertOrder(db, "S-7");
             gateway.receiver().respond("/orders", request -> relay(request, receiver));
-            var stripe = new Subscriber(gateway, db);
+            var stripe = new Subscriber(gateway, db, Instant.now());
 
             stripe.send(
                     "checkout.session.completed",
                     "'id':'cs_1','mode':'subscription','payment_status':'paid','client_reference_id':'S-7','invoice':'in_1','subscription':'sub_1'");
-            assertThat(stripe.pay(1)).isEqualTo("900 0 active 1000");
-            assertThat(stripe.pay(2)).isEqualTo("1800 0 active 2000");
-            assertThat(stripe.invoice("invoice.payment_failed", 3)).isEqualTo("1800 0 past-due 2000");
-            assertThat(stripe.pay(3)).isEqualTo("2700 0 active 3000");
-            assertThat(stripe.invoice("invoice.payment_failed", 3))
-                    .as("a late failure")
-                    .isEqualTo("2700 0 active 3000");
+            assertThat(stripe.pay(1, 365)).isEqualTo("900 0 active 365");
+            assertThat(stripe.pay(2, 30)).as("after a change to monthly").isEqualTo("1800 0 active 30");
+            assertThat(stripe.invoice("invoice.payment_failed", 3, 60)).isEqualTo("1800 0 past-due 30");
+            assertThat(stripe.pay(3, 60)).isEqualTo("2700 0 active 60");
+            stripe.invoice("invoice.paid", 1, 365);
+            assertThat(stripe.invoice("invoice.payment_failed", 3, 60))
+                    .as("after late events")
+                    .isEqualTo("2700 0 active 60");
             assertThat(stripe.send(
                             "refund.created",
                             "'id':'re_1','object':'refund','payment_intent':'pi_2','amount':900,'status':'succeeded'"))
-                    .isEqualTo("2700 900 active 3000");
+                    .isEqualTo("2700 900 active 60");
+            assertThat(stripe.pay(4, -2)).isEqualTo("3600 900 expired -2");
             assertThat(stripe.send(
                             "customer.subscription.deleted",
                             "'id':'sub_1','object':'subscription','status':'canceled','ended_at':2500"))
-                    .isEqualTo("2700 900 cancelled 3000");
+                    .isEqualTo("3600 900 cancelled -2");
             assertThat(gateway.column("SELECT kind FROM discrepancy WHERE status <> 2"))
                     .isEmpty();
             assertThat(gateway.column("SELECT status FROM async_task")).containsOnly("2");
@@ -142,23 +144,27 @@ class ReceiverGuideTest {
         }
     }
 
-    /** Each step gives what is paid and refunded, the state, and the end of the paid time. */
-    private record Subscriber(SteppedGateway gateway, Connection db) {
-        String pay(int period) throws Exception {
+    /** Each step gives what is paid and refunded, the state, and the days that are paid for. */
+    private record Subscriber(SteppedGateway gateway, Connection db, Instant today) {
+        String pay(int period, int days) throws Exception {
             send("payment_intent.succeeded", "'id':'pi_%d','amount_received':900".formatted(period));
-            invoice("invoice.paid", period);
+            invoice("invoice.paid", period, days);
             return send(
                     "invoice_payment.paid",
                     "'id':'inpay_%1$d','invoice':'in_%1$d','amount_paid':900,'payment':{'payment_intent':'pi_%1$d'}"
                             .formatted(period));
         }
 
-        String invoice(String type, int period) throws Exception {
+        String invoice(String type, int period, int days) throws Exception {
             boolean isPaid = type.equals("invoice.paid");
             return send(
                     type,
-                    "'id':'in_%1$d','status':'%2$s','amount_due':900,'amount_paid':%3$d,'parent':{'subscription_details':{'subscription':'sub_1'}},'lines':{'data':[{'period':{'end':%1$d000}}]}"
-                            .formatted(period, isPaid ? "paid" : "open", isPaid ? 900 : 0));
+                    "'id':'in_%1$d','status':'%2$s','amount_due':900,'amount_paid':%3$d,'parent':{'subscription_details':{'subscription':'sub_1'}},'created':%1$d000,'lines':{'data':[{'amount':-100,'period':{'end':4000000000}},{'amount':1000,'period':{'end':%4$d}}]}"
+                            .formatted(
+                                    period,
+                                    isPaid ? "paid" : "open",
+                                    isPaid ? 900 : 0,
+                                    today.plus(Duration.ofDays(days)).getEpochSecond()));
         }
 
         String send(String type, String fields) throws Exception {
@@ -170,7 +176,10 @@ class ReceiverGuideTest {
             try (var select = db.prepareStatement(Manual.block("subscriptions.md", "sql", "past-due"))) {
                 select.setString(1, "S-7");
                 try (var row = select.executeQuery()) {
-                    return balance(db, "S-7") + (row.next() ? " " + row.getString(1) + " " + row.getLong(2) : "");
+                    return balance(db, "S-7")
+                            + (row.next()
+                                    ? " " + row.getString(1) + " " + (row.getLong(2) - today.getEpochSecond()) / 86_400
+                                    : "");
                 }
             }
         }
