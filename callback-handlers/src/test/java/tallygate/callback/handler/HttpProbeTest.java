@@ -62,10 +62,10 @@ class HttpProbeTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        ,"balanceMinor":4300               | Amount[minor=4300]
-        ,"balanceMinor":"-700"             | Amount[minor=-700]
-        ,"balanceMinor":1998.9999999999998 | Amount[minor=1999]
-        ,"balanceMinor":null               | Null[]
+        ,"balanceMinor":4300               | Amount[minor=4300, isSince=false]
+        ,"balanceMinor":"-700"             | Amount[minor=-700, isSince=false]
+        ,"balanceMinor":1998.9999999999998 | Amount[minor=1999, isSince=false]
+        ,"balanceMinor":null               | Null[isSince=false]
         ,"applied":true                    | Unchecked[]
         ,"balanceMinor":19.99              | not a whole number
         ,"balanceMinor":1e30               | not a whole number

@@ -54,8 +54,10 @@ public final class ClientOptionsLoader {
             route.care()
                     .probe()
                     .ifPresent(probe -> checks.put("routes." + name + ".probe", () -> load(probe.client())));
+            // Without a URL, it has the database of the route's local handler, which is checked with that.
             route.care()
                     .databaseProbe()
+                    .filter(probe -> probe.database().url().isPresent())
                     .ifPresent(probe -> checks.put(
                             "routes." + name + ".probe.database",
                             () -> new DatabaseProbe(name, probe, System::nanoTime).close()));
