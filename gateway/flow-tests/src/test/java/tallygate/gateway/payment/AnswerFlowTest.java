@@ -133,7 +133,7 @@ class AnswerFlowTest {
         press(page("booked-by-hand"), "Same money");
         assertThat(received()).isEmpty();
         assertThat(console.get(page("callback-missing")).body())
-                .contains("choose The shop lacks this")
+                .contains("the button is The shop lacks this")
                 .doesNotContain("/reopen");
         assertThat(gateway.command("deliveries", "resend", shop.task("intent_A"), "--reason", "lacks it")
                         .err())
