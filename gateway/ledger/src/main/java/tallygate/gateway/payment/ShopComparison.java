@@ -210,7 +210,7 @@ public final class ShopComparison {
                 .filter(movement::includes)
                 .flatMap(fact -> Stream.ofNullable(told.get(fact.eventId())))
                 .toList();
-        if (wasTypedAfterCapture(movement)) {
+        if (wasTypedAfterItsSequel(movement) || hasLeftTypedOrder(movement)) {
             return true;
         }
         boolean isOnlyByHand = events.contains(Told.HAS_BY_HAND) && !events.contains(Told.NEVER_GETS);
@@ -220,8 +220,11 @@ public final class ShopComparison {
                 .anyMatch(shown -> !shown.equals(wanted) || (isMoved && !shown.isEmpty()));
     }
 
-    /** The ledger cannot book a capture before its payment. If that is then typed into a shop which has had the capture, it is there twice. */
-    private boolean wasTypedAfterCapture(ShopMovement movement) {
+    /**
+     * The ledger cannot book a capture or a reversal before what it follows. If that is then typed into a shop which has had
+     * the capture, it is there twice. If the shop has had the reversal, it stays.
+     */
+    private boolean wasTypedAfterItsSequel(ShopMovement movement) {
         return members()
                 .sorted(Comparator.comparing(Member::task))
                 .filter(member -> payment.factOf(member.task().value())
@@ -231,9 +234,23 @@ public final class ShopComparison {
                         || !told.containsKey(member.eventId())
                         || payment.factOf(member.task().value())
                                 .flatMap(Fact::report)
-                                .filter(report -> report.basis() == Report.Basis.CORRECTS_PAYMENT)
+                                .filter(report -> report.basis() == Report.Basis.CORRECTS_PAYMENT
+                                        || report.reverses().isPresent())
                                 .isEmpty())
                 .anyMatch(member -> told.get(member.eventId()) == Told.HAS_BY_HAND);
+    }
+
+    /** A shop keeps what was typed into it on that order, even if a later event names another. */
+    private boolean hasLeftTypedOrder(ShopMovement movement) {
+        return payment.facts().stream()
+                .filter(fact -> movement.includes(fact) && told.get(fact.eventId()) == Told.HAS_BY_HAND)
+                .anyMatch(fact -> entries(movement).stream()
+                                .filter(entry -> fact.reports(entry.effect())
+                                        && !entry.order().isEmpty())
+                                .map(Entry::order)
+                                .distinct()
+                                .count()
+                        > 1);
     }
 
     /** By currency, without those that add up to nothing. */
