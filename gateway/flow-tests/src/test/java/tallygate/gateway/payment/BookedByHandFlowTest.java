@@ -173,7 +173,7 @@ class BookedByHandFlowTest {
     @Test
     void anAdjustmentOfWhatTheLedgerHasWaits() throws Exception {
         shop.checkout("A", 10_000);
-        assertThat(adjust("paid --amount 100 --reference ticket-7")).contains("shop:paid:pi_A");
+        assertThat(adjust("paid --amount 100 --reference ticket-7")).contains("EUR 100.00 (pi_A) already");
         assertState(10_000, 10_000, 1);
         answerSame();
         assertState(10_000, 10_000, 0);
