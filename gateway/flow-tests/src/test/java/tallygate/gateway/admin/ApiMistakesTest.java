@@ -246,7 +246,7 @@ class ApiMistakesTest {
             if (call.body().has("reason")) {
                 accepts(call, "reason", "reason=x1", call.body().toString());
             }
-            if (!call.parameters().containsKey("through")) {
+            if (!call.parameters().containsKey("through") && !call.parameters().containsKey("until")) {
                 refusesQuery(call, "through=" + DAY);
                 refusesQuery(call, "to=" + DAY);
             }
