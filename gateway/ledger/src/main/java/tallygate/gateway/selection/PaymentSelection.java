@@ -91,7 +91,10 @@ public final class PaymentSelection {
         SelectingRoutes selecting = routes.apply(task.endpoint(), task.route());
         SelectingRoutes.Selector own = selecting.byRoute().get(task.route());
         if (own == null) {
-            return Optional.empty();
+            // A reload has taken the route's condition away, or else the whole route, while the task was claimed.
+            return selecting.fed().contains(task.route())
+                    ? Optional.empty()
+                    : Optional.of(new Outcome.Park(Sentence.of("outcome.select-route-gone"), PAUSE_MIN));
         }
         TaskId id = task.lease().id();
         Set<String> waiting = selecting.byRoute().entrySet().stream()

@@ -15,10 +15,12 @@ public final class IdempotencyKey {
 
     /** The effect key, else the event identity {@code account:event:id}; no effect kind is named {@code event}. */
     public static String of(StoredTask task) {
-        if (!task.payment().booking().isKeyedByEffect()) {
-            return of(task.source(), "", task.eventId());
-        }
-        return of(task.source(), task.effectKey(), task.eventId());
+        // A task of the ledger's own that brings an event is delivered as that event.
+        String brought = task.payment().ledger().sourceEvent();
+        return of(
+                task.source(),
+                task.payment().booking().isKeyedByEffect() ? task.effectKey() : "",
+                brought.isEmpty() ? task.eventId() : brought);
     }
 
     static String of(String source, String effectKey, String eventId) {

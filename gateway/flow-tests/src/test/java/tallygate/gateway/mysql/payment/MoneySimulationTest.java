@@ -221,6 +221,7 @@ class MoneySimulationTest {
         a declined webhook is voided before the route selects a moved payment | CHECKOUT | BESIDE_PLUGIN | ADDITIONAL_MISTYPED | SEND 236265, CHANGE_SELECT, VOID 760944, ASSIGN 986081
         a void is undone after the route that declined it was removed | PARTIAL_CAPTURE | HTTP | ADDITIONAL | SEND 332262, VOID 211445, DELIVER_ALL, UNDO_VOID 260130, TOGGLE_ADDITIONAL_ROUTE
         a moved webhook that the shop may have had is resolved after its report | RUNNING_TOTALS | BESIDE_PLUGIN | ADDITIONAL_MISTYPED | SEND_BATCH 897613, SEND_BATCH 808572, CLAIM 582901, CHANGE_SELECT, ASSIGN 501663, CLAIM 33205, BOOK_DUE, REVOKE_KEY, CRASH 831431, DELIVER_ALL, FOLLOW_ADVICE, RELEASE 170545, RESOLVE 1034801
+        a route is renamed while its tasks are claimed | RUNNING_TOTALS | HTTP | MAIN_MISTYPED | SEND_BATCH 354598, RENAME_ROUTE, SEND_BATCH 871086, VOID 660941
         a void is undone after a route was removed before its select had decided | TWO_STAGES | PLUGIN | ADDITIONAL_MISTYPED | SEND 3874, TOGGLE_ADDITIONAL_ROUTE, VOID 658407, BOOK_DUE, UNDO_VOID 343721
         a renamed route selects what it had declined | RUNNING_TOTALS | PLUGIN | MAIN_MISTYPED | SEND_BATCH 53175, RENAME_ROUTE
         a declined webhook outlasts the provider's correction | CHECKOUT | PLUGIN | MAIN_MISTYPED | SEND_BATCH 883543, CLAIM 167196, SEND_BATCH 1016792, CLAIM 237235, SEND 433328
@@ -238,6 +239,21 @@ class MoneySimulationTest {
         assertPasses(
                 name,
                 MoneyHistory.of(payment, route, select.isOfAdditional(), steps).with(select));
+    }
+
+    /** On a route that gets every event, the operator and the probe must see the key that the receiver has had. */
+    @Test
+    @Tag("slow")
+    void aRepeatIsResolvedUnderTheKeyOfItsEvent() throws SQLException {
+        MoneyHistory plain = MoneyHistory.of(
+                SimulatedPayment.SUBSCRIPTION,
+                SimulatedRoutes.Kind.BESIDE_PLUGIN,
+                true,
+                "SEND_BATCH 559743, RESPOND 265135, CRASH, RESPOND 572048, VOID 74919, REVOKE_KEY, BOOK_DUE, RESOLVE"
+                        + " 299047");
+        var everyEvent = new SimulatedRoutes(SimulatedRoutes.Kind.BESIDE_PLUGIN, true, false, true);
+
+        assertPasses("every event", new MoneyHistory(plain.payment(), everyEvent, plain.steps()));
     }
 
     /** Histories that few seeds reach. */
