@@ -33,7 +33,7 @@ public final class SelectionUpdates {
     private static final String IS_DECLINED = """
         status = {task.compensated}
         AND payment_flags & ({flag.ignored} | {flag.not_selected}) = ({flag.ignored} | {flag.not_selected})
-        AND payment_flags & ({flag.voided} | {flag.original_format}) <> {flag.voided}
+
         """;
 
     private static final MultiRowSql DECLINED = MultiRowSql.of(
@@ -41,13 +41,14 @@ public final class SelectionUpdates {
 
     /**
      * A task whose payload has expired still delivers its entry. A webhook for an unchanged shop is booked again first,
-     * since an operator may have voided it or moved its payment while it was declined.
+     * since an operator may have voided it or moved its payment while it was declined. So is a voided event, whose void may
+     * yet be undone.
      */
     private static final String SELECT = """
         UPDATE async_task
            SET status = {task.pending}, payment_flags = payment_flags & ~({flag.ignored} | {flag.not_selected}), retry_count = 0,
                payload_key = IF(payload IS NULL, 0, payload_key), payload = COALESCE(payload, '{}'), end_reason = NULL,
-               route = ?, lane = IF(payment_flags & {flag.original_format} <> 0, %d, ?),
+               route = ?, lane = IF(payment_flags & ({flag.original_format} | {flag.voided}) <> 0, %d, ?),
                next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND %s
         """.formatted(LaneIds.BOOKING, IS_DECLINED);

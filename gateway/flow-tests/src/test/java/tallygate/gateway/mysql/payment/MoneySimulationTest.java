@@ -221,6 +221,7 @@ class MoneySimulationTest {
         a declined webhook is voided before the route selects a moved payment | CHECKOUT | BESIDE_PLUGIN | ADDITIONAL_MISTYPED | SEND 236265, CHANGE_SELECT, VOID 760944, ASSIGN 986081
         a void is undone after the route that declined it was removed | PARTIAL_CAPTURE | HTTP | ADDITIONAL | SEND 332262, VOID 211445, DELIVER_ALL, UNDO_VOID 260130, TOGGLE_ADDITIONAL_ROUTE
         a moved webhook that the shop may have had is resolved after its report | RUNNING_TOTALS | BESIDE_PLUGIN | ADDITIONAL_MISTYPED | SEND_BATCH 897613, SEND_BATCH 808572, CLAIM 582901, CHANGE_SELECT, ASSIGN 501663, CLAIM 33205, BOOK_DUE, REVOKE_KEY, CRASH 831431, DELIVER_ALL, FOLLOW_ADVICE, RELEASE 170545, RESOLVE 1034801
+        a payment is selected between a void and its undo | TWO_STAGES | HTTP | MAIN | SEND 704236, SEND_UNBOOKED 538766, DELIVER_ALL, VOID 485876, SEND 1018950, SEND 72348, UNDO_VOID 136953
         a route is renamed while its tasks are claimed | RUNNING_TOTALS | HTTP | MAIN_MISTYPED | SEND_BATCH 354598, RENAME_ROUTE, SEND_BATCH 871086, VOID 660941
         a void is undone after a route was removed before its select had decided | TWO_STAGES | PLUGIN | ADDITIONAL_MISTYPED | SEND 3874, TOGGLE_ADDITIONAL_ROUTE, VOID 658407, BOOK_DUE, UNDO_VOID 343721
         a renamed route selects what it had declined | RUNNING_TOTALS | PLUGIN | MAIN_MISTYPED | SEND_BATCH 53175, RENAME_ROUTE
