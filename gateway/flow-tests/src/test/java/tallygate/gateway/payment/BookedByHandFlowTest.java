@@ -374,4 +374,17 @@ class BookedByHandFlowTest {
         }
         assertThat(gateway.column(rows)).hasSize(3).isEqualTo(written);
     }
+
+    @Test
+    void aHandBookingThatWasDeliveredStaysDeliveredWhenItsWebhookReplacesIt() throws Exception {
+        shop.checkout("A", 10_000);
+        adjust("refunded --amount 10");
+        shop.refund("A", "re_1", 1000);
+        answerSame();
+
+        assertState(9000, 9000, 0);
+        assertThat(gateway.get("/order?orderId=A").body())
+                .contains("90.00 · delivered")
+                .doesNotContain("not by delivery");
+    }
 }

@@ -319,4 +319,15 @@ class ShopComparisonFlowTest extends ProbedShop {
 
         assertThat(compare().out()).contains("That differ: %d. Skipped: 0.".formatted(exit));
     }
+
+    @Test
+    void aUrlThatHasNotBeenAskedYetHasTheButtonAndItsResultCannotBeBookmarked() throws Exception {
+        startUnproven(Via.URL);
+        pay("A", 5000);
+        var console = new Console(gateway);
+        console.signIn();
+
+        assertThat(console.submit("/lanes/orders", "Compare now", "").body()).contains("Orders that agree: 1.");
+        assertThat(console.get("/lanes/orders/compare").body()).startsWith("<!doctype html>");
+    }
 }

@@ -14,9 +14,9 @@ public record RouteCheck(Level level, long incomparable, Optional<BalanceResult>
         this(level, 0, Optional.empty());
     }
 
-    /** Whether its shop can be compared with the ledger on request. */
+    /** Whether its probe can ask for balances. A URL may give them although it has given none yet. */
     public boolean hasBalances() {
-        return level == Level.BALANCE || level == Level.UNPROVEN_BALANCE;
+        return level == Level.BALANCE || level == Level.UNPROVEN_BALANCE || level == Level.KEY;
     }
 
     public enum Level {

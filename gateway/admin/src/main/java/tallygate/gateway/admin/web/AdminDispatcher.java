@@ -136,7 +136,13 @@ public final class AdminDispatcher implements WebServer.Handler {
             return switch (routes.match(request.method(), request.path())) {
                 case AdminRouter.Match.Nothing() ->
                     throw ProblemException.notFound("error.no-page", AdminRequest.truncate(request.path()));
-                case AdminRouter.Match.OtherMethod(Set<String> allowed) -> notAllowed(allowed);
+                case AdminRouter.Match.OtherMethod(Set<String> allowed) -> {
+                    // The address of a form's result, from a bookmark or the browser's history.
+                    if (request.method().equals("GET") && wantsPage(request)) {
+                        throw ProblemException.notFound("error.no-page", AdminRequest.truncate(request.path()));
+                    }
+                    yield notAllowed(allowed);
+                }
                 case AdminRouter.Match.Found found -> {
                     if (found.route().access().equals(AdminRoute.Access.OPEN) && skipsAuthentication(found.route())) {
                         var call = new AdminRequest(request, authentication.caller(), found.path(), "", Upload.NONE);
@@ -358,6 +364,12 @@ public final class AdminDispatcher implements WebServer.Handler {
         return problem(problem, call.request(), call.caller(), List.of(new Header("WWW-Authenticate", "Bearer")));
     }
 
+    private static boolean wantsPage(RawRequest request) {
+        return !request.path().startsWith("/api/")
+                && LetterCase.lower(String.join(",", request.headerValues("Accept")))
+                        .contains("text/html");
+    }
+
     private static AdminResponse notAllowed(Set<String> allowed) {
         List<String> names = new ArrayList<>(new TreeSet<>(allowed));
         if (names.contains("GET")) {
@@ -370,9 +382,7 @@ public final class AdminDispatcher implements WebServer.Handler {
     }
 
     private AdminResponse problem(ProblemException failure, RawRequest request, Caller caller, List<Header> headers) {
-        boolean isPage = !request.path().startsWith("/api/")
-                && LetterCase.lower(String.join(",", request.headerValues("Accept")))
-                        .contains("text/html");
+        boolean isPage = wantsPage(request);
         return isPage
                 ? errorPages.page(failure.problem(), failure.detailOnPage(request.path()), request, caller)
                 : new AdminResponse.Whole(

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.callback.Announcement;
@@ -19,6 +20,7 @@ import tallygate.callback.EffectKind;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.EntryRules;
+import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -169,7 +171,9 @@ final class PaymentLineReader {
     private static Map<String, Delivery> deliveries(Payment payment, Entry entry, Map<TaskId, RouteDelivery> tasks) {
         Map<String, Delivery> routes = new HashMap<>();
         for (Payment.Carrier carrier : payment.carriers()) {
-            if (carrier.key().equals(entry.key()) && !carrier.scope().equals(Payment.IGNORED)) {
+            if (carrier.key().equals(entry.key())
+                    && !carrier.scope().equals(Payment.IGNORED)
+                    && !onlyRestates(payment, entry, carrier.scope(), tasks)) {
                 carrier.task()
                         .flatMap(task -> Optional.ofNullable(tasks.get(task)).or(() -> expired(payment, task)))
                         .ifPresent(found -> routes.put(found.route(), found.delivery()));
@@ -195,6 +199,32 @@ final class PaymentLineReader {
                     .forEach(found -> routes.putIfAbsent(found.route(), found.delivery()));
         }
         return routes;
+    }
+
+    /**
+     * Whether the entry is one of the two by which a provider's event replaces a hand booking that the route was sent. The
+     * receiver has that money by delivery, and needs neither of them.
+     */
+    private static boolean onlyRestates(Payment payment, Entry entry, String scope, Map<TaskId, RouteDelivery> tasks) {
+        if (payment.facts().stream().noneMatch(Fact::isAdjustment)) {
+            return false;
+        }
+        BiPredicate<EffectKey, Delivery> hasEnded = (key, delivery) -> payment.carrier(scope, key)
+                .flatMap(Payment.Carrier::task)
+                .map(tasks::get)
+                .filter(task -> task.delivery() == delivery)
+                .isPresent();
+        return payment.entries().stream()
+                .filter(reversal -> reversal.isReversal()
+                        && payment.carrier(scope, reversal.key())
+                                .filter(Payment.Carrier::isLeftToOperator)
+                                .isPresent()
+                        && hasEnded.test(EffectKey.parse(reversal.reverses()), Delivery.DELIVERED))
+                .anyMatch(reversal -> payment.entries().stream()
+                        .filter(event -> event.order().equals(reversal.order())
+                                && event.amount().minor() == -reversal.amount().minor()
+                                && hasEnded.test(event.key(), Delivery.RESOLVED))
+                        .anyMatch(event -> entry.equals(event) || entry.equals(reversal)));
     }
 
     /** The tasks of the events that announce a refunded total of at least this much. */
