@@ -30,13 +30,13 @@
 @if(planned && context.may("operate"))
 <form class="in flow" method="post" action="/jobs/${job.id()}/start"><h2>${context.text("job.start")}</h2>@template.formFields(context)
 <fieldset><legend>${context.text("job.mode")}</legend><label class="check"><input type="radio" name="how" value="canary" checked><span>${context.text("job.canary-then-then-all")}</span></label><label class="check"><input type="radio" name="how" value="all"><span>${context.text("job.all-tasks-even-after")}</span></label></fieldset>
-<label><span>${context.text("job.tasks-per-second")}</span><input class="full" name="pace" value="5" inputmode="numeric" required></label>
+<label><span>${context.text("job.tasks-per-second")}</span><input class="full" name="pace" inputmode="numeric" placeholder="${context.text("job.route-pace")}"></label>
 <label><span>${context.text("common.reason-audit-log")}</span><textarea name="reason" required maxlength="1000"></textarea></label>
 <label><span>${context.text("job.type-exact-count-confirm")}: <strong>${job.progress().total()}</strong></span><input class="full" name="count" inputmode="numeric" autocomplete="off" required></label>
 @if(needsApproval)<p class="small soft">${context.text("job.approval-hint")}</p>@endif
 <p class="line end"><button class="main">${needsApproval ? context.text("job.request-approval", count) : context.text("job.send-named", count)}</button></p></form>
 @else<div class="in flow"><h2>${context.text("job.plan")}</h2>
-<dl class="facts"><dt>${context.text("common.requested-by")}</dt><dd>${context.truncate(job.plan().requestedBy(), 64)}</dd><dt>${context.text("common.reason")}</dt><dd><bdi>${job.plan().reason().isEmpty() ? "–" : context.truncate(job.plan().reason(), 1000)}</bdi></dd><dt>${context.text("job.rate")}</dt><dd>${job.plan().pace()} ${context.text("common.per-second")}</dd><dt>${context.text("common.created")}</dt><dd>${context.time(job.createdAt())}</dd></dl>
+<dl class="facts"><dt>${context.text("common.requested-by")}</dt><dd>${context.truncate(job.plan().requestedBy(), 64)}</dd><dt>${context.text("common.reason")}</dt><dd><bdi>${job.plan().reason().isEmpty() ? "–" : context.truncate(job.plan().reason(), 1000)}</bdi></dd><dt>${context.text("job.rate")}</dt><dd>${job.plan().pace() == 0 ? context.text("job.route-pace") : job.plan().pace() + " " + context.text("common.per-second")}</dd><dt>${context.text("common.created")}</dt><dd>${context.time(job.createdAt())}</dd></dl>
 @if((runs || job.state() == BulkJob.State.PAUSED) && context.may("operate"))<div class="line end">
 @if(runs)<form method="post" action="/jobs/${job.id()}/pause">@template.formFields(context)<button>${context.text("common.pause")}</button></form>
 @else<form method="post" action="/jobs/${job.id()}/resume">@template.formFields(context)<button class="main">${context.text("common.resume")}</button></form>@endif

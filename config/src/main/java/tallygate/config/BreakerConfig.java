@@ -14,18 +14,11 @@ import tallygate.config.key.Section;
  * @param percent the failure rate that opens it
  * @param open the first open period; it doubles after each failed probe, up to {@code openMax}
  * @param probes the calls that decide whether it closes again
- * @param ramp the ramp-up time after an outage; zero disables it
  * @param deadline the task age after which waiting counts as a failed attempt
  */
 public record BreakerConfig(
-        int calls,
-        int percent,
-        Duration window,
-        Duration open,
-        Duration openMax,
-        int probes,
-        Duration ramp,
-        Duration deadline) {
+        int calls, int percent, Duration window, Duration open, Duration openMax, int probes, Duration deadline) {
+
     private static final Key<Integer> CALLS =
             Key.of("breaker.calls", Kinds.integer(0, 10_000)).or("40");
     private static final Key<Integer> PERCENT =
@@ -65,6 +58,7 @@ public record BreakerConfig(
 
     static BreakerConfig from(Section section) {
         int calls = section.value(CALLS);
+        section.value(RAMP); // accepted, without an effect
         if (calls == 0) {
             section.warnUnused("with calls: 0", "percent", "window", "open", "open-max", "probes", "ramp", "deadline");
         }
@@ -76,7 +70,6 @@ public record BreakerConfig(
                         section.value(OPEN),
                         section.value(OPEN_MAX),
                         section.value(PROBES),
-                        section.value(RAMP),
                         section.value(DEADLINE)),
                 BreakerConfig::standard);
     }

@@ -38,6 +38,7 @@ import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.admin.TaskHealthStore;
+import tallygate.gateway.worker.monitor.FailureStreaks;
 import tallygate.gateway.worker.monitor.RefusedTypeAlerts;
 import tallygate.gateway.worker.monitor.TaskAlerts;
 
@@ -116,11 +117,12 @@ final class AlertModule implements AutoCloseable {
             Optional<URI> url = heartbeatUrl;
             return NextRun.after(url.isPresent() ? heartbeat.run(url.get()) : Heartbeat.INTERVAL);
         });
-        var monitor = new CrashMonitor(stores.runs(), incarnation, alertManager);
+        var monitor = new CrashMonitor(stores.runs(), incarnation, alertManager, runtime.nanos());
         crashes = Optional.of(monitor);
         jobs.schedule("crash-alerts", CrashMonitor.INTERVAL, monitor::update);
         var health = stores.reconcile().taskHealth();
-        var taskAlerts = new TaskAlerts(health, stores.admin(), alertManager);
+        var streaks = new FailureStreaks(runtime.meters(), runtime.clock());
+        var taskAlerts = new TaskAlerts(health, stores.admin(), alertManager, streaks::since);
         var money = new WaitingMoney(stores.backoff(), stores.operations());
         jobs.schedule("intake-alerts", IntakeAlertsJob.INTERVAL, intake::run);
         jobs.schedule(
@@ -128,6 +130,7 @@ final class AlertModule implements AutoCloseable {
                 SandboxAlertsJob.INTERVAL,
                 new SandboxAlertsJob(alertManager, stores.sandboxes(), config)::run);
         jobs.schedule("task-alerts", TaskAlerts.INTERVAL, () -> {
+            streaks.update();
             TaskHealthStore.Survey survey = taskAlerts.update();
             refusedTypes.update(survey.refusedTypes(), taskAlerts.failing());
             rules.routesWithFailedTasks(taskAlerts.routesWithFailedTasks());
@@ -146,6 +149,14 @@ final class AlertModule implements AutoCloseable {
             }
         });
         alertManager.receivers(receivers);
+        Map<String, String> participants = new HashMap<>();
+        gateway.sagas()
+                .participants()
+                .forEach((name, participant) -> participant
+                        .url()
+                        .ifPresent(
+                                url -> participants.put(name, HttpTarget.of(url).authority())));
+        alertManager.participants(participants);
         refusedTypes.events(events);
         alertManager.replace(
                 AlertKind.JAR_CONFLICT,

@@ -25,6 +25,7 @@ import tallygate.gateway.cli.admin.RejectedCommand;
 import tallygate.gateway.cli.admin.ReloadCommand;
 import tallygate.gateway.cli.admin.ReplayCommand;
 import tallygate.gateway.cli.admin.RoutesCommand;
+import tallygate.gateway.cli.admin.StatusCommand;
 import tallygate.gateway.cli.admin.TokenCommand;
 import tallygate.gateway.cli.admin.UserCommand;
 import tallygate.gateway.cli.bench.BenchCommand;
@@ -57,6 +58,7 @@ public final class Main {
                             ServeCommand.class,
                             CheckConfigCommand.class,
                             SignCommand.class,
+                            StatusCommand.class,
                             PaymentsCommand.class,
                             DeliveriesCommand.class,
                             RoutesCommand.class,

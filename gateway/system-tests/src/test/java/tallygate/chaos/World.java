@@ -98,12 +98,12 @@ final class World implements AutoCloseable {
                 handler: { kind: http, url: "http://%s:%d/effects", secret: none, timeout: 1s, connect-timeout: 1s }
                 concurrency: 32
                 poison: 0
-                breaker: { calls: 40, percent: 80, window: 5s, open: 1s, open-max: 2s, probes: 3, ramp: 1s }
+                breaker: { calls: 40, percent: 80, window: 5s, open: 1s, open-max: 2s, probes: 3 }
                 retry: { exponential: { first: 200ms, factor: 2, cap: 2s, retries: 100 }, jitter: 20%% }
                 early: { first: 200ms, max: 1s, deadline: 1h }
               flow:
                 handler: { kind: saga, saga: flow }
-                breaker: { calls: 40, percent: 80, window: 5s, open: 1s, open-max: 2s, probes: 3, ramp: 1s }
+                breaker: { calls: 40, percent: 80, window: 5s, open: 1s, open-max: 2s, probes: 3 }
             sagas:
               participants:
                 chain: { url: "http://%s:%d/saga", secret: none, connect-timeout: 1s }

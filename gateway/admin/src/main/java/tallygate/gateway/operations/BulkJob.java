@@ -18,7 +18,8 @@ public record BulkJob(
         Sentence note,
         Instant createdAt) {
     /**
-     * The job's rate, and whether it runs as a canary: 1 task, then 10, then all, stopping at the first new failure.
+     * @param pace tasks per second; 0 to keep as many under way as their route's concurrency
+     * @param hasCanary it sends 1 task, then 10, then all, and stops at the first new failure
      */
     public record Plan(String requestedBy, String reason, int pace, boolean hasCanary) {}
 
@@ -52,9 +53,9 @@ public record BulkJob(
         return ended < 11 ? 11 : progress.total();
     }
 
-    /** How many tasks may be sent in the next second; 0 while waiting for a stage to finish. */
-    public int mayBeSent() {
+    /** How many of so many tasks may be sent now; 0 while waiting for a stage to finish. */
+    public int mayBeSent(int allowance) {
         int begun = progress.total() - progress.toGo();
-        return Math.max(0, Math.min(plan.pace(), Math.min(stageEnd() - begun, progress.toGo())));
+        return Math.max(0, Math.min(allowance, Math.min(stageEnd() - begun, progress.toGo())));
     }
 }

@@ -1,12 +1,15 @@
 package tallygate.gateway.operations;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
@@ -16,8 +19,11 @@ import tallygate.gateway.task.TaskStatus;
 
 /** Selects failed tasks for a bulk retry by cause, filter or id. */
 public final class BulkPlans {
-    /** Only this many recent failed tasks are considered, to keep planning fast. */
+    /** Of a list of ids, and of a replay. */
     public static final int TASKS_MAX = 10_000;
+
+    /** The latest of more failures than this make the job, so that it is planned within one request. */
+    private static final int FAILED_MAX = 250_000;
 
     /** Fewer are grouped for display, because each row is a random read. */
     public static final int GROUPED_MAX = 3_000;
@@ -38,25 +44,37 @@ public final class BulkPlans {
         return operations.failures(filter, span, GROUPED_MAX);
     }
 
-    private List<TaskRow> failed(TaskSearch.Filter wanted, TaskSearch.Span span) {
+    /** The ids of the matching failed tasks, oldest first. */
+    private List<TaskId> failed(TaskSearch.Filter wanted, TaskSearch.Span span, Predicate<TaskRow> condition) {
         TaskSearch.Filter filter = wanted.withStatus(TaskStatus.FAILED);
-        List<TaskRow> failed = new ArrayList<>();
+        SortedSet<TaskId> failed = new TreeSet<>(BY_AGE);
         Optional<String> after = Optional.empty();
         do {
             FoundTasks page = operations.search(new TaskSearch(Optional.empty(), Set.of(), filter, span, after, PAGE));
-            failed.addAll(page.tasks());
+            page.tasks().stream()
+                    .filter(condition)
+                    .limit(FAILED_MAX - failed.size())
+                    .forEach(task -> failed.add(task.id()));
             after = page.next();
-        } while (after.isPresent() && failed.size() < TASKS_MAX);
-        return failed.size() <= TASKS_MAX ? failed : failed.subList(0, TASKS_MAX);
+        } while (after.isPresent() && failed.size() < FAILED_MAX);
+        return List.copyOf(failed);
     }
 
     /** @return the job id; empty if no matching failed task has this cause */
     public OptionalLong ofCause(String key, TaskSearch.Filter filter, TaskSearch.Span span, Actor actor) {
-        return FailureGroups.of(operations.failures(filter, span, TASKS_MAX).tasks()).stream()
-                .filter(cause -> cause.key().equals(key))
-                .mapToLong(cause -> bulk.plan(
-                        Sentence.verbatim(cause.route() + ": " + cause.message().english()), cause.tasks(), actor))
-                .findFirst();
+        var name = new AtomicReference<String>();
+        List<TaskId> tasks = failed(filter, span, task -> {
+            boolean hasCause =
+                    FailureGroups.keyOf(task.route(), task.lastError()).equals(key);
+            if (hasCause && name.get() == null) {
+                name.set(task.route() + ": "
+                        + task.lastError().mapTexts(FailureGroups::normalize).english());
+            }
+            return hasCause;
+        });
+        return tasks.isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(bulk.plan(Sentence.verbatim(Objects.requireNonNull(name.get())), tasks, actor));
     }
 
     /**
@@ -65,8 +83,7 @@ public final class BulkPlans {
      * @return the job id; empty if none matches
      */
     public OptionalLong ofFilter(TaskSearch.Filter filter, TaskSearch.Span span, Actor actor) {
-        List<TaskId> tasks =
-                failed(filter, span).stream().map(TaskRow::id).sorted(BY_AGE).toList();
+        List<TaskId> tasks = failed(filter, span, _ -> true);
         return tasks.isEmpty()
                 ? OptionalLong.empty()
                 : OptionalLong.of(bulk.plan(
@@ -96,13 +113,12 @@ public final class BulkPlans {
     /** @return the job id; empty if none of these tasks has failed and meets the other conditions */
     public OptionalLong ofTasks(
             Set<TaskId> tasks, Optional<String> cause, TaskSearch.Filter filter, TaskSearch.Span span, Actor actor) {
-        Set<TaskId> matching = FailureGroups.of(
-                        operations.failures(filter, span, TASKS_MAX).tasks())
-                .stream()
-                .filter(group -> cause.map(group.key()::equals).orElse(true))
-                .flatMap(group -> group.tasks().stream())
-                .filter(tasks::contains)
-                .collect(Collectors.toSet());
+        Set<TaskId> matching = Set.copyOf(failed(
+                filter,
+                span,
+                task -> tasks.contains(task.id())
+                        && cause.map(FailureGroups.keyOf(task.route(), task.lastError())::equals)
+                                .orElse(true)));
         return matching.isEmpty() ? OptionalLong.empty() : OptionalLong.of(ofTasks(matching, actor));
     }
 

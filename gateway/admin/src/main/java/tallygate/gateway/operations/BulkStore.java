@@ -27,6 +27,11 @@ public interface BulkStore {
     /** The first ten tasks that the job has sent and is waiting for. */
     List<TaskId> inFlight(long job);
 
+    /** @param nextRoutes those of the tasks that the job sends next */
+    record Load(int underWay, List<String> nextRoutes) {}
+
+    Load load(long job);
+
     /** Newest first. */
     List<BulkJob> list(int limit);
 

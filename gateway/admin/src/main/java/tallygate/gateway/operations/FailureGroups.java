@@ -65,6 +65,10 @@ public final class FailureGroups {
         return causes;
     }
 
+    static String keyOf(String route, Sentence error) {
+        return new Kind(route, normalize(error.english())).key();
+    }
+
     /** The message without what differs from task to task; status codes and short words stay. */
     static String normalize(String message) {
         return VARYING.matcher(message).replaceAll(OMITTED);

@@ -30,11 +30,15 @@ import tallygate.gateway.probe.ComparisonSummary;
 import tallygate.gateway.probe.OrderComparison;
 import tallygate.gateway.response.FormReport;
 import tallygate.gateway.response.Responder;
+import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.text.ErrorText;
 
 /** Exports the number of unsettled discrepancies, and alerts while there are any: in one part for each place and kind. */
 public final class OpenDiscrepanciesJob {
     public static final Duration INTERVAL = Duration.ofMinutes(1);
+
+    /** An alert must not go on asking for a decision that has been made. */
+    private static final Duration INTERVAL_WHILE_OPEN = Duration.ofSeconds(10);
 
     /**
      * A provider whose API fails is reported after a minute. That alert says more than a discrepancy about one event.
@@ -59,6 +63,12 @@ public final class OpenDiscrepanciesJob {
         Gauge.builder("tallygate.discrepancies.open", unsettled::get)
                 .description("Unresolved discrepancies.")
                 .register(meters);
+    }
+
+    /** Runs, and says when to run again. */
+    public NextRun step() {
+        run();
+        return NextRun.after(unsettled.get() > 0 && unsettled.get() < READ_MAX ? INTERVAL_WHILE_OPEN : INTERVAL);
     }
 
     public void run() {

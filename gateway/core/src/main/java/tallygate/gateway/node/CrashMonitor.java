@@ -1,10 +1,12 @@
 package tallygate.gateway.node;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.alert.Alert;
@@ -13,14 +15,24 @@ import tallygate.gateway.alert.AlertManager;
 import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.runtime.StoreException;
 
-/** Raises {@code node-down} for each host whose gateway keeps stopping without a clean shutdown. */
+/** Raises {@code node-down} for each host whose gateway has gone silent, or keeps stopping without a clean shutdown. */
 public final class CrashMonitor implements AutoCloseable {
     public static final Duration INTERVAL = Duration.ofSeconds(30);
 
     private static final Logger log = LoggerFactory.getLogger(CrashMonitor.class);
-    private static final Duration SILENT = INTERVAL.plusSeconds(15);
-    private static final int UPDATES_AFTER_START = 3;
+    /** A process that runs has reported within this time. */
+    private static final Duration LATE = INTERVAL.plusSeconds(15);
+
+    private static final Duration SILENT = Duration.ofMinutes(2);
+    private static final Duration REMEMBERED = Duration.ofDays(1);
+
+    /** A rolling update has an additional node for less than this time. */
+    private static final Duration ROLLOUT = Duration.ofMinutes(5);
+
+    /** A node that is alone looks for others this often. */
     private static final int UPDATES_PER_SEARCH = 10;
+
+    private static final int UPDATES_AFTER_START = 3;
     private static final int CRASHES_MIN = 3;
     private static final Duration COUNTED = Duration.ofHours(6);
     private static final Duration STABLE = Duration.ofMinutes(30);
@@ -28,13 +40,17 @@ public final class CrashMonitor implements AutoCloseable {
     private final RunStore store;
     private final long run;
     private final AlertManager alerts;
+    private final LongSupplier nanos;
     private final String host = ProcessInfo.hostName();
     private long updates;
-    private boolean isAlerting;
+    private boolean hasOthers;
+    private long reportedNanos;
+    private long steadySinceNanos;
     private boolean isClosed;
 
     /** @param run identifies this process */
-    public CrashMonitor(RunStore store, long run, AlertManager alerts) {
+    public CrashMonitor(RunStore store, long run, AlertManager alerts, LongSupplier nanos) {
+        this.nanos = nanos;
         this.store = store;
         this.run = run;
         this.alerts = alerts;
@@ -44,30 +60,82 @@ public final class CrashMonitor implements AutoCloseable {
         if (isClosed) {
             return;
         }
-        if (updates++ == 0) {
-            store.forget(COUNTED);
+        if (updates == 0) {
+            store.forget(REMEMBERED);
         }
         store.recordAlive(run, host);
-        // A crash is followed by a start. Other nodes look too, in case the new process never lives long enough to
-        // tell.
-        if (isAlerting || updates <= UPDATES_AFTER_START || updates % UPDATES_PER_SEARCH == 0) {
-            findCrashes();
+        long now = nanos.getAsLong();
+        if (updates++ == 0 || now - reportedNanos > LATE.toNanos()) {
+            steadySinceNanos = now;
+        }
+
+        reportedNanos = now;
+
+        if (hasOthers || updates <= UPDATES_AFTER_START || updates % UPDATES_PER_SEARCH == 0) {
+            findBadNodes(now - steadySinceNanos >= SILENT.toNanos());
         }
     }
 
-    private void findCrashes() {
-        List<Alert> crashing = new ArrayList<>();
-        store.crashes(SILENT).forEach((name, ages) -> {
-            if (ages.size() >= CRASHES_MIN && Collections.min(ages).compareTo(STABLE) < 0) {
-                crashing.add(AlertWording.alert(
-                        AlertKind.NODE_DOWN,
-                        name,
-                        Alert.Severity.WARNING,
-                        Map.of("crashes", Integer.toString(ages.size()))));
+    /** @param isSteady false if this node could not report lately, so that the others may not have been able to either */
+    private void findBadNodes(boolean isSteady) {
+        Set<String> known = alerts.unresolved(AlertKind.NODE_DOWN).stream()
+                .map(Alert::subject)
+                .collect(Collectors.toSet());
+        List<RunStore.Run> runs = store.runs();
+        hasOthers = runs.stream().filter(other -> !other.isStopped()).count() > 1;
+        Map<String, Alert> byHost = new TreeMap<>();
+        for (RunStore.Run other : runs) {
+            List<RunStore.Run> crashes = crashesOn(other.host(), runs);
+            if (crashes.size() >= CRASHES_MIN
+                    && crashes.stream().anyMatch(crash -> crash.seenAgo().compareTo(STABLE) < 0)) {
+                byHost.put(other.host(), alert(other, "crashes", Integer.toString(crashes.size())));
+            } else if ((isSteady || known.contains(other.host())) && isMissed(other, runs)) {
+                byHost.put(other.host(), alert(other, AlertWording.REASON, "silent"));
             }
-        });
-        alerts.replace(AlertKind.NODE_DOWN, crashing);
-        isAlerting = !crashing.isEmpty();
+        }
+        alerts.replace(AlertKind.NODE_DOWN, List.copyOf(byHost.values()));
+    }
+
+    private static Alert alert(RunStore.Run run, String fact, String value) {
+        return AlertWording.alert(AlertKind.NODE_DOWN, run.host(), Alert.Severity.WARNING, Map.of(fact, value));
+    }
+
+    /** The host's recent processes that another has replaced without a clean stop. */
+    private static List<RunStore.Run> crashesOn(String host, List<RunStore.Run> runs) {
+        List<RunStore.Run> own =
+                runs.stream().filter(run -> run.host().equals(host)).toList();
+        return own.stream()
+                .filter(run -> isSilent(run, LATE, COUNTED))
+                .filter(run -> own.stream()
+                        .anyMatch(next -> next.startedAgo().compareTo(run.seenAgo()) <= 0 && !next.equals(run)))
+                .toList();
+    }
+
+    private static boolean isSilent(RunStore.Run run, Duration atLeast, Duration atMost) {
+        return !run.isStopped()
+                && run.seenAgo().compareTo(atLeast) > 0
+                && run.seenAgo().compareTo(atMost) < 0;
+    }
+
+    /** Whether it is silent, and fewer nodes run than before. */
+    static boolean isMissed(RunStore.Run run, List<RunStore.Run> runs) {
+        if (!isSilent(run, SILENT, REMEMBERED)) {
+            return false;
+        }
+        long running = runs.stream()
+                .filter(other -> !other.isStopped() && other.seenAgo().compareTo(SILENT) <= 0)
+                .count();
+        Duration beforeRollout = run.seenAgo().plus(ROLLOUT);
+        return running <= othersAt(run.seenAgo(), run, runs)
+                && (run.startedAgo().compareTo(beforeRollout) < 0 || running <= othersAt(beforeRollout, run, runs));
+    }
+
+    private static long othersAt(Duration ago, RunStore.Run run, List<RunStore.Run> runs) {
+        return runs.stream()
+                .filter(other -> !other.equals(run)
+                        && other.startedAgo().compareTo(ago) > 0
+                        && other.seenAgo().compareTo(ago) <= 0)
+                .count();
     }
 
     @Override

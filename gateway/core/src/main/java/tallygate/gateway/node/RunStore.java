@@ -2,11 +2,16 @@ package tallygate.gateway.node;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import tallygate.gateway.runtime.StoreException;
 
 /** Records the gateway's processes, to tell those that crashed. Every method may throw {@link StoreException}. */
 public interface RunStore {
+    /**
+     * @param startedAgo by the database's clock, like {@code seenAgo}
+     * @param isStopped it has stopped cleanly
+     */
+    record Run(String host, Duration startedAgo, Duration seenAgo, boolean isStopped) {}
+
     /** Notes that the process runs. */
     void recordAlive(long run, String host);
 
@@ -15,6 +20,6 @@ public interface RunStore {
     /** Removes the processes that were last seen longer ago. */
     void forget(Duration age);
 
-    /** By host, how long ago each process was last seen that another has replaced without a clean stop. */
-    Map<String, List<Duration>> crashes(Duration silentFor);
+    /** All that are not forgotten. */
+    List<Run> runs();
 }

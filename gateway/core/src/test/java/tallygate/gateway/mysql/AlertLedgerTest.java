@@ -415,4 +415,53 @@ class AlertLedgerTest {
 
         assertThat(told()).startsWith("orders", "resolved orders", "orders").hasSize(isResolvedSoon ? 4 : 3);
     }
+
+    private static Alert databaseDown(String node) {
+        return new Alert(
+                AlertKind.DATABASE_DOWN,
+                "database",
+                Alert.Severity.CRITICAL,
+                "No writes.",
+                Map.of("node", node, "refused", "0"));
+    }
+
+    private List<String> senders() {
+        return sent.stream()
+                .flatMap(message -> message.raised().stream())
+                .map(alert -> alert.facts().get("node") + alert.facts().getOrDefault("reason", ""))
+                .toList();
+    }
+
+    @Test
+    void theSenderKeepsItsRoleWhileTheDatabaseCanBeRead() throws Exception {
+        pass(3, one, two);
+        rig.execute("RENAME TABLE alert_open TO away");
+        try {
+            one.alerts.raise(databaseDown("1"));
+            two.alerts.raise(databaseDown("2"));
+            pass(10, one, two);
+        } finally {
+            rig.execute("RENAME TABLE away TO alert_open");
+        }
+
+        assertThat(senders()).containsExactly("1");
+    }
+
+    @Test
+    void anotherNodeSpeaksForItselfAfterTwoMinutesWithoutTheDatabase() throws Exception {
+        pass(3, one, two);
+        rig.execute("RENAME TABLE alert_teller TO away");
+        try {
+            one.alerts.raise(databaseDown("1"));
+            two.alerts.raise(databaseDown("2"));
+            pass(1, one, two);
+            assertThat(senders()).containsExactly("1");
+            pass(2, one, two);
+        } finally {
+            rig.execute("RENAME TABLE away TO alert_teller");
+        }
+
+        assertThat(senders()).containsExactly("1", "2one-node");
+        assertThat(two.alerts.incidents()).as("that claims no lost payments").isEmpty();
+    }
 }

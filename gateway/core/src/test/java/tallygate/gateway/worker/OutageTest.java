@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Cause;
@@ -21,16 +18,15 @@ import tallygate.config.value.Jitter;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
-import tallygate.gateway.worker.limit.RecoveryRamp;
 import tallygate.gateway.worker.policy.RetryPolicy;
 import tallygate.gateway.worker.policy.RouteRules;
 import tallygate.gateway.worker.policy.WorkRoute;
 
 /** Workers during a receiver outage and recovery. */
 class OutageTest {
-    private static final Duration RAMP = Duration.ofSeconds(4);
+
     private static final BreakerConfig BREAKER = new BreakerConfig(
-            10, 50, Duration.ofSeconds(5), Duration.ofMillis(200), Duration.ofMillis(400), 2, RAMP, Duration.ofDays(1));
+            10, 50, Duration.ofSeconds(5), Duration.ofMillis(200), Duration.ofMillis(400), 2, Duration.ofDays(1));
     private static final WorkRoute.Limits LIMITS = new WorkRoute.Limits(16, 16, Duration.ofMinutes(1));
 
     private final WorkerRig rig = new WorkerRig();
@@ -77,35 +73,6 @@ class OutageTest {
                         .counter()
                         .count())
                 .isPositive();
-    }
-
-    @Test
-    void rampsUpAfterOutage() {
-        var calls = new AtomicInteger();
-        Map<Long, Integer> bySlot = new ConcurrentHashMap<>();
-        var back = new AtomicLong();
-        var handler = new StubHandler(_ -> {
-            calls.incrementAndGet();
-            if (isDown.get()) {
-                return new Outcome.Unknown(Sentence.verbatim("connection reset"));
-            }
-            back.compareAndSet(0, rig.clock.getAsLong());
-            bySlot.merge((rig.clock.getAsLong() - back.get()) / 1_000_000_000L, 1, Integer::sum);
-            return new Outcome.Done("ok");
-        });
-        rig.start(route("orders", handler, WorkerRig.withBreaker(RouteRules.DEFAULT, BREAKER)));
-        rig.insertDue("orders", 1, 2_000);
-        rig.runUntil(() -> calls.get() >= 30);
-        isDown.set(false);
-        rig.runUntil(TaskStatus.SUCCESS, 2_000);
-        double doublings = 10.0 / RAMP.toSeconds();
-        for (long second = 0; second < RAMP.toSeconds() - 1; second++) {
-            double allowed = RecoveryRamp.FIRST * Math.pow(2, doublings * (second + 1));
-            assertThat((double) bySlot.getOrDefault(second, 0))
-                    .as("requests in second %d after the recovery, of %s", second, bySlot)
-                    .isLessThanOrEqualTo(allowed + BREAKER.probes() + 1);
-        }
-        assertThat(rig.rows(TaskStatus.FAILED)).isZero();
     }
 
     @Test

@@ -116,7 +116,7 @@ class OperationsTest {
                 "POST",
                 "/api/v1/jobs/" + job.path("id") + "/start",
                 "{\"count\":3,\"reason\":\"r\",\"canary\":false}"));
-        var runner = new BulkRetryRunner(rig.stores().bulk(), 1);
+        var runner = new BulkRetryRunner(rig.stores().bulk(), 1, _ -> 8);
         assertThat(runner.advance()).isEmpty();
         update(changed, "lease_epoch = 2");
         rig.stores().approvals().decide(started.path("approval").asLong(), true, LIN, "");

@@ -24,7 +24,7 @@ import tallygate.gateway.task.TaskId;
 @Tag("mysql")
 class BulkRetryTest {
     private final AdminRig rig = new AdminRig();
-    private final BulkRetryRunner runner = new BulkRetryRunner(rig.stores().bulk(), 1);
+    private final BulkRetryRunner runner = new BulkRetryRunner(rig.stores().bulk(), 1, _ -> 8);
     private int people;
 
     @BeforeEach
@@ -174,7 +174,7 @@ class BulkRetryTest {
         String place = plan(browser);
         browser.post(place + "/start", form("2"));
         runner.advance();
-        BulkRetryRunner other = new BulkRetryRunner(rig.stores().bulk(), 2);
+        BulkRetryRunner other = new BulkRetryRunner(rig.stores().bulk(), 2, _ -> 8);
         assertThat(other.advance()).as("the first one holds it").isEmpty();
         rig.change("UPDATE bulk_job SET lease_until = UTC_TIMESTAMP(3) - INTERVAL 1 SECOND");
         succeed();
@@ -190,5 +190,22 @@ class BulkRetryTest {
 
     private void succeed() {
         rig.change("UPDATE async_task SET status = 2 WHERE status = 0");
+    }
+
+    @Test
+    void withoutAPaceItKeepsTheRoutesConcurrencyUnderWay() {
+        fail(30);
+        Browser browser = operator();
+        String place = plan(browser);
+        browser.post(place + "/start", Map.of("count", "30", "reason", "handler fixed", "pace", "", "how", "all"));
+
+        runner.advance();
+        runner.advance();
+        assertThat(pending()).isEqualTo(8);
+
+        rig.change("UPDATE async_task SET retry_count = 1 WHERE status = 0 ORDER BY id LIMIT 3");
+        runner.advance();
+        assertThat(pending()).as("three wait for a retry").isEqualTo(11);
+        assertThat(AdminRig.body(rig.get(place))).contains("As fast as the route allows");
     }
 }

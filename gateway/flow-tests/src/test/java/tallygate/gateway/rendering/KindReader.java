@@ -90,7 +90,7 @@ final class KindReader implements AutoCloseable {
     void read(Alert alert) {
         rig.stores()
                 .alertLedger(NODE)
-                .exchange(List.of(new AlertLedger.Aged(alert, Duration.ZERO)), List.of(), _ -> false);
+                .exchange(List.of(new AlertLedger.Aged(alert, Duration.ZERO)), List.of(), _ -> false, false);
         assertThat(api("/api/v1/alerts")).contains("\"kind\":\"" + alert.kind() + "\"");
         for (Language language : Language.values()) {
             choose(language);

@@ -40,7 +40,7 @@ class RenderingFaultsTest {
                 new Alert(AlertKind.BACKLOG_AGE, "orders", Alert.Severity.CRITICAL, "Late.", Map.of("due_for", dueFor));
         rig.stores()
                 .alertLedger(1)
-                .exchange(List.of(new AlertLedger.Aged(alert, Duration.ZERO)), List.of(), _ -> false);
+                .exchange(List.of(new AlertLedger.Aged(alert, Duration.ZERO)), List.of(), _ -> false, false);
     }
 
     private String page(String path) {

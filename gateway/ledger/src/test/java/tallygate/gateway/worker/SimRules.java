@@ -47,14 +47,7 @@ final class SimRules {
             return WorkerRig.WITHOUT_BREAKER;
         }
         var breaker = new BreakerConfig(
-                2,
-                60,
-                Duration.ofSeconds(5),
-                Duration.ofMillis(400),
-                Duration.ofMillis(1600),
-                1,
-                Duration.ZERO,
-                Duration.ofDays(1));
+                2, 60, Duration.ofSeconds(5), Duration.ofMillis(400), Duration.ofMillis(1600), 1, Duration.ofDays(1));
         RouteRules rules =
                 hasBreaker ? WorkerRig.withBreaker(WorkerRig.WITHOUT_BREAKER, breaker) : WorkerRig.WITHOUT_BREAKER;
         return isOrdered

@@ -73,7 +73,7 @@ public enum AlertKind {
     CLOCK_STOPS_WORK(IncidentKind.NONE, Runbook.NODES, AlertProblem.NODE),
     LANE_ORDER_UNKNOWN(IncidentKind.NONE, Runbook.NODES, AlertProblem.SETUP),
     /** Configurations differ during every rollout. */
-    CONFIG_DRIFT(IncidentKind.NONE, Runbook.NODES, AlertProblem.SETUP, Duration.ofMinutes(15)),
+    CONFIG_DRIFT(IncidentKind.NONE, Runbook.NODES, AlertProblem.SETUP, Duration.ofMinutes(5)),
     ALERTS_NOT_DELIVERED(IncidentKind.NONE, Runbook.NODES, AlertProblem.SETUP),
     TEST(IncidentKind.NONE, Runbook.NODES, AlertProblem.NONE),
     STATE_UNEXPLAINED(IncidentKind.NONE, Runbook.INTEGRITY, AlertProblem.INTEGRITY),
@@ -152,14 +152,15 @@ public enum AlertKind {
         return minAge;
     }
 
-    /** A delay or a recovery, which an outage in front of it leaves behind. */
+    /** A delay, a recovery, a stale job or a misread clock, which an outage in front of it leaves behind. */
     boolean followsOutage() {
-        return this == BACKLOG_AGE || this == WORK_DELAY || this == GAP_FOUND || this == NO_TRAFFIC;
-    }
-
-    /** A failing database raises it too, so it is not sent until payments are recorded again. */
-    boolean waitsForDatabase() {
-        return followsOutage() || this == JOB_STALE || this == CLOCK_SKEW || this == CLOCK_STOPS_WORK;
+        return this == BACKLOG_AGE
+                || this == WORK_DELAY
+                || this == GAP_FOUND
+                || this == NO_TRAFFIC
+                || this == JOB_STALE
+                || this == CLOCK_SKEW
+                || this == CLOCK_STOPS_WORK;
     }
 
     /** Its subject is a route whose deliveries are kept waiting. */

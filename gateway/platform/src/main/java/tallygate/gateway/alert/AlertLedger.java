@@ -41,9 +41,13 @@ public interface AlertLedger {
      *
      * @param endedOrphans to be deleted first
      * @param isSent such an orphan passes its start on to the same alert of a live node
-     * @return empty if the store is down; each node then sends its own, since duplicates are better than silence
+     * @param isQuiet nothing is to be sent, so this node leaves the sender's role to a node that has it and is quiet too
+     * @return empty if the store is down
      */
-    Optional<ClusterState> exchange(List<Aged> own, List<Alert> endedOrphans, Predicate<Alert> isSent);
+    Optional<ClusterState> exchange(List<Aged> own, List<Alert> endedOrphans, Predicate<Alert> isSent, boolean isQuiet);
+
+    /** Whether this node has the sender's role, found without a write; empty if the store cannot even be read. */
+    Optional<Boolean> isSender();
 
     /** Stores incidents and deletes others. Returns false if the write failed. */
     boolean save(List<TrackedIncident> changed, List<TrackedIncident> dropped);

@@ -54,6 +54,7 @@ public final class AlertManager implements Alerts {
     private volatile List<Incident> active = List.of();
     private volatile OptionalLong allSentNanos = OptionalLong.empty();
     private volatile Map<String, String> receivers = Map.of();
+    private volatile Map<String, String> participants = Map.of();
     private volatile Optional<ClusterAlertCoordinator> shared = Optional.empty();
 
     private record ActiveAlert(Alert alert, long sinceNanos) {}
@@ -93,6 +94,11 @@ public final class AlertManager implements Alerts {
         receivers = Map.copyOf(byRoute);
     }
 
+    /** Sets the host of each saga participant that has one. */
+    public void participants(Map<String, String> byName) {
+        participants = Map.copyOf(byName);
+    }
+
     /** The route, and the others that deliver to its host. */
     public List<String> routesOfSameReceiver(String route) {
         Map<String, String> hosts = receivers;
@@ -107,6 +113,12 @@ public final class AlertManager implements Alerts {
         if (alert.subject().startsWith(Incidents.INQUIRY_ROUTES) && alert.is(AlertKind::delaysRoute)) {
             return Incidents.explainedBy(AlertKind.PROVIDER_NOT_ASKED, alert);
         }
+        if (alert.is(AlertKind.PARTICIPANT_FAILING)) {
+            // A shop that is both receiver and participant has one outage.
+            String host = participants.get(alert.subject());
+            return host != null && receivers.containsValue(host) ? alert.withFact(AlertWording.RECEIVER, host) : alert;
+        }
+
         String host = receivers.get(alert.facts().getOrDefault("route", alert.subject()));
         boolean isOfRoute = alert.is(kind -> kind.isOfFailures()
                 || (kind.incident() == IncidentKind.NOT_DELIVERED && kind.runbook() != AlertKind.Runbook.SAGAS));
@@ -234,13 +246,16 @@ public final class AlertManager implements Alerts {
     /** Sends due notifications. Call about once a second. */
     public void round() throws InterruptedException {
         takeNextChannels();
+        Optional<ClusterAlertCoordinator> cluster = shared;
+        boolean hasRole = cluster.map(ClusterAlertCoordinator::hasRole).orElse(false);
         List<Aged> own;
         synchronized (open) {
             own = open.values().stream()
-                    .map(each -> new Aged(each.alert(), Duration.ofNanos(nanos.getAsLong() - each.sinceNanos())))
+                    .map(each -> new Aged(
+                            hasRole ? each.alert() : asOfThisNode(each.alert()),
+                            Duration.ofNanos(nanos.getAsLong() - each.sinceNanos())))
                     .toList();
         }
-        Optional<ClusterAlertCoordinator> cluster = shared;
         cluster.ifPresent(found -> found.exchange(own));
         Instant now = cluster.flatMap(ClusterAlertCoordinator::now).orElseGet(clock::instant);
         boolean isComplete = cluster.map(ClusterAlertCoordinator::isComplete).orElse(true);
@@ -282,6 +297,15 @@ public final class AlertManager implements Alerts {
                 all.stream().anyMatch(this::isUnsent) ? OptionalLong.empty() : OptionalLong.of(nanos.getAsLong());
     }
 
+    /** Other nodes may be recording every payment while this one is without the database. */
+    private static Alert asOfThisNode(Alert alert) {
+        return alert.is(AlertKind.DATABASE_DOWN)
+                        && !alert.fact("node").isEmpty()
+                        && Set.of("", "0").contains(alert.fact("refused"))
+                ? alert.withFact(AlertWording.REASON, AlertWording.ONE_NODE).withoutFacts("refused")
+                : alert;
+    }
+
     private Stream<Aged> partsOf(Aged whole, Instant now) {
         return parts.getOrDefault(whole.alert().key(), List.of(whole.alert())).stream()
                 .map(part -> {
@@ -308,7 +332,7 @@ public final class AlertManager implements Alerts {
         List<ChannelNotifier> takers = notifiers.stream()
                 .filter(notifier -> incident.isActive() && notifier.takes(incident.latest(), nanos.getAsLong()))
                 .toList();
-        return !incident.isWaiting && !takers.isEmpty() && takers.stream().noneMatch(one -> one.hasGot(incident));
+        return !takers.isEmpty() && takers.stream().noneMatch(one -> one.hasGot(incident));
     }
 
     /** Whether, as of a recent round, every open alert has reached one of the channels that should take it. */

@@ -26,6 +26,13 @@ public enum AlertProblem {
         if (alert.subject().startsWith(Incidents.INQUIRY_ROUTES)) {
             return Optional.of(PROVIDER);
         }
+        if (alert.fact(AlertWording.REASON).equals(AlertWording.ONE_NODE)) {
+            return Optional.of(NODE);
+        }
+        if (alert.is(AlertKind.JOB_STALE) && !alert.fact(AlertWording.ERROR).isEmpty()) {
+            return Optional.of(DATABASE);
+        }
+
         boolean isUp = !alert.fact(AlertWording.SUCCEEDING).isEmpty() || alert.is(AlertKind.DELIVERY_FAILING);
         return alert.knownKind().map(kind -> switch (FaultCause.of(alert).type()) {
             case CLOCK -> NODE;

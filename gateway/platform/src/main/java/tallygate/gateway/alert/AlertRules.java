@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import tallygate.gateway.alert.Alert.Severity;
 
 /**
@@ -35,12 +36,16 @@ public final class AlertRules {
     private final LongSupplier nanos;
     private final String node;
     private final Map<String, SlidingWindow> windows = new HashMap<>();
+    /** When each route was last seen to be paused. */
+    private final Map<String, Long> pausedNanos = new HashMap<>();
+
     private final Set<String> raised = new HashSet<>();
     private volatile Predicate<String> hasFailedTasks = _ -> true;
     private volatile Limits limits = new Limits(1, Duration.ofMinutes(5), Duration.ofMinutes(1));
     private volatile Map<String, Long> failureCaps = Map.of();
     private volatile RecentDeliveries recent = RecentDeliveries.NONE;
     private Set<String> queues = Set.of();
+    private Set<String> paused = Set.of();
     private long evaluatedNanos;
     private boolean hasEvaluated;
 
@@ -91,6 +96,7 @@ public final class AlertRules {
         failureCaps.forEach(
                 (route, cap) -> failed.computeIfPresent(route, (_, count) -> Math.min(count, cap.doubleValue())));
         failedTasks(done, failed);
+        notePauses();
         Optional<Duration> meanDelay = delays(now);
         recent = new RecentDeliveries(sum(done), sum(failed) + sum(finished("retried", now)), meanDelay);
         backlog();
@@ -149,8 +155,9 @@ public final class AlertRules {
             double mean = count == 0 ? 0 : seconds / count;
             // In a quiet shop, the events of one checkout during a deploy make the whole mean.
             double limit = limits.delay().toMillis() / 1000.0 * (count < FEW_DELIVERIES ? 2 : 1);
+            // What has waited out a pause, and then takes a moment to be delivered, says nothing about the receiver.
             update(
-                    count > 1 && mean > limit,
+                    count > 1 && mean > limit && !wasPausedWithin(route, WINDOW.plus(limits.backlogAge())),
                     Incidents.explainedBy(
                             AlertKind.NODE_DOWN,
                             new Alert(
@@ -189,7 +196,13 @@ public final class AlertRules {
                                         .formatted(
                                                 gauge.value(),
                                                 limits.backlogAge().toSeconds()),
-                                Map.of("route", route, "waiting_seconds", "%.0f".formatted(gauge.value()))));
+                                Map.of(
+                                        "route",
+                                        route,
+                                        "waiting_seconds",
+                                        "%.0f".formatted(gauge.value()),
+                                        AlertWording.REASON,
+                                        wasPausedWithin(route, limits.backlogAge()) ? "paused" : "")));
             }
         }
         // The gauge of a route that is no longer configured goes with its last task.
@@ -197,6 +210,21 @@ public final class AlertRules {
                 .filter(route -> !seen.contains(route))
                 .forEach(gone -> alerts.resolve(AlertKind.BACKLOG_AGE, gone));
         queues = seen;
+    }
+
+    /** A route is also paused for a moment at each start, which one evaluation may see. */
+    private void notePauses() {
+        Set<String> now = meters.find("tallygate.lane.paused").gauges().stream()
+                .filter(gauge -> gauge.value() > 0)
+                .map(gauge -> String.valueOf(gauge.getId().getTag("route")))
+                .collect(Collectors.toSet());
+        now.stream().filter(paused::contains).forEach(route -> pausedNanos.put(route, evaluatedNanos));
+        paused = now;
+    }
+
+    private boolean wasPausedWithin(String route, Duration time) {
+        Long at = pausedNanos.get(route);
+        return at != null && evaluatedNanos - at < time.toNanos();
     }
 
     private void alertOnAny(String name, AlertKind kind, String label, long now) {

@@ -77,6 +77,9 @@ public record AlertWording(Language language) {
     /** Precedes a count or an amount of which only a part was added up. */
     public static final String AT_LEAST = "≥ ";
 
+    /** The reason of an alert about what only one node sees. */
+    public static final String ONE_NODE = "one-node";
+
     /** The reason of an alert about URLs that also pass checks. */
     public static final String SOME_FAIL = "some-fail";
 

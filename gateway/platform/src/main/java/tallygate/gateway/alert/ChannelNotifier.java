@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -78,10 +77,12 @@ final class ChannelNotifier {
      */
     boolean round(List<TrackedIncident> all, boolean mayResolve, Instant now, long nowNanos)
             throws InterruptedException {
-        Map<TrackedIncident, List<Alert>> ending = new LinkedHashMap<>();
-        all.stream().filter(_ -> mayResolve).forEach(incident -> ending.put(incident, resolvable(incident, nowNanos)));
-        ending.values().removeIf(List::isEmpty);
-        List<TrackedIncident> due = due(all, ending, now, nowNanos);
+        List<TrackedIncident> ending = all.stream()
+                .filter(incident -> mayResolve
+                        && incident.endedAt().isPresent()
+                        && incident.toldTo(channel.name()).isPresent())
+                .collect(Collectors.toCollection(ArrayList::new));
+        List<TrackedIncident> due = due(all, now, nowNanos);
         if ((due.isEmpty() && ending.isEmpty())
                 || (failures > 0 && nowNanos - retryNanos < 0)
                 || sentInLastHour(nowNanos) >= intervals.messagesPerHour()) {
@@ -90,16 +91,16 @@ final class ChannelNotifier {
         firstTriedAt = failures == 0 ? now : firstTriedAt;
         int max = intervals.alertsPerMessage();
         List<TrackedIncident> shown = Stream.concat(
-                        due.stream().limit(max), ending.keySet().stream().limit(max))
+                        due.stream().limit(max), ending.stream().limit(max))
                 .distinct()
                 .collect(Collectors.toCollection(ArrayList::new));
-        AlertMessage message = message(all, due, ending, shown, now);
+        AlertMessage message = message(all, due, ending, shown);
         while (shown.size() > 1 && !channel.fits(message)) {
             // It stays due for the next round.
             TrackedIncident last = shown.removeLast();
             due.remove(last);
             ending.remove(last);
-            message = message(all, due, ending, shown, now);
+            message = message(all, due, ending, shown);
         }
         if (channel.trySend(message) instanceof AlertChannel.SendResult.Failed(Sentence why)) {
             failed(why, nowNanos);
@@ -112,7 +113,7 @@ final class ChannelNotifier {
         List<Alert> leads = due.stream()
                 .map(incident -> incident.messageFor(channel.name()).lead())
                 .toList();
-        ending.forEach(this::recordResolved);
+        ending.forEach(incident -> incident.recordResolved(channel.name()));
         for (int i = 0; i < due.size(); i++) {
             due.get(i).recordSent(channel.name(), leads.get(i), now);
         }
@@ -123,16 +124,14 @@ final class ChannelNotifier {
     private AlertMessage message(
             List<TrackedIncident> all,
             List<TrackedIncident> due,
-            Map<TrackedIncident, List<Alert>> ending,
-            List<TrackedIncident> shown,
-            Instant now) {
+            List<TrackedIncident> ending,
+            List<TrackedIncident> shown) {
         List<Incident> raised = due.stream()
                 .map(incident -> incident.messageFor(channel.name()))
                 .toList();
-        List<AlertMessage.Ending> endings = endings(all, ending, raised, now);
+        List<AlertMessage.Ending> endings = endings(all, ending, raised);
         int raisedShown = (int) due.stream().takeWhile(shown::contains).count();
-        int endingsShown =
-                (int) ending.keySet().stream().takeWhile(shown::contains).count();
+        int endingsShown = (int) ending.stream().takeWhile(shown::contains).count();
         String subjects = Stream.concat(
                         raised.stream().map(incident -> incident.key() + " " + incident.severity()),
                         endings.stream().map(ended -> ended.worst().key().toString()))
@@ -145,50 +144,20 @@ final class ChannelNotifier {
                 raised.size() - raisedShown + endings.size() - endingsShown);
     }
 
-    /** The sent alerts of an incident that has ended, or the ended ones of an incident that is no longer critical. */
-    private List<Alert> resolvable(TrackedIncident incident, long nowNanos) {
-        List<Alert> sent = incident.unresolvedAt(channel.name());
-        if (sent.isEmpty() || incident.endedAt().isPresent()) {
-            return sent;
-        }
-        Incident latest = incident.latest();
-        if (!incident.isActive()
-                || latest.severity() == Alert.Severity.CRITICAL
-                || incident.toldTo(channel.name()).orElseThrow().severity() != Alert.Severity.CRITICAL) {
-            return List.of();
-        }
-        List<Alert> ended = sent.stream()
-                .filter(alert -> !takes(latest, nowNanos) || !latest.has(alert.kind(), alert.subject()))
-                .toList();
-        if (ended.isEmpty()) {
-            recordResolved(incident, ended);
-        }
-        return ended;
-    }
-
-    private void recordResolved(TrackedIncident incident, List<Alert> resolved) {
-        incident.told.computeIfPresent(
-                channel.name(),
-                (_, told) -> told.with(
-                        incident.latest().severity(),
-                        told.unresolved().stream()
-                                .filter(alert -> !resolved.contains(alert))
-                                .toList()));
-    }
-
     /** Several incidents can have one alert, which is then resolved with the last of them. */
     private List<AlertMessage.Ending> endings(
-            List<TrackedIncident> all, Map<TrackedIncident, List<Alert>> ending, List<Incident> raised, Instant now) {
+            List<TrackedIncident> all, List<TrackedIncident> ending, List<Incident> raised) {
         Set<String> kept = new HashSet<>();
         raised.forEach(incident -> kept.add(incident.lead().key()));
-        all.forEach(incident -> incident.unresolvedAt(channel.name()).stream()
-                .filter(alert -> !ending.getOrDefault(incident, List.of()).contains(alert))
-                .forEach(alert -> kept.add(alert.key())));
+        all.stream()
+                .filter(incident -> !ending.contains(incident))
+                .flatMap(incident -> incident.unresolvedAt(channel.name()).stream())
+                .forEach(alert -> kept.add(alert.key()));
         List<AlertMessage.Ending> endings = new ArrayList<>();
-        ending.forEach((incident, alerts) -> endings.add(new AlertMessage.Ending(
+        ending.forEach(incident -> endings.add(new AlertMessage.Ending(
                 incident.worst(),
-                incident.isActive() ? now.minus(TrackedIncident.QUIET) : incident.activeAt(),
-                alerts.stream()
+                incident.activeAt(),
+                incident.unresolvedAt(channel.name()).stream()
                         .filter(alert -> kept.add(alert.key()))
                         .map(asEnded)
                         .toList(),
@@ -215,12 +184,10 @@ final class ChannelNotifier {
     }
 
     /** Once one incident is due, the others that have just opened share its message. The most urgent come first. */
-    private List<TrackedIncident> due(
-            List<TrackedIncident> all, Map<TrackedIncident, List<Alert>> ending, Instant now, long nowNanos) {
+    private List<TrackedIncident> due(List<TrackedIncident> all, Instant now, long nowNanos) {
         List<TrackedIncident> due = all.stream()
-                .filter(incident -> incident.isActive() && !incident.isWaiting && takes(incident.latest(), nowNanos))
+                .filter(incident -> incident.isActive() && takes(incident.latest(), nowNanos))
                 .filter(incident -> incident.toldTo(channel.name())
-                        .filter(told -> !told.unresolved().equals(ending.get(incident)))
                         .map(told -> isNews(incident, told, now))
                         .orElse(true))
                 .sorted(Comparator.comparing(

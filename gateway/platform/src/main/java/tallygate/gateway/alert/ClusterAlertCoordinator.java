@@ -15,8 +15,8 @@ import tallygate.gateway.alert.AlertLedger.Aged;
 
 /**
  * Lets a cluster send each notification once. In each {@link #exchange}, a node saves what it has sent, publishes its own
- * alerts, and reads those of the others with the open incidents. Only the leader sends. While the database is down, every
- * node sends its own alerts, and saves the records later.
+ * alerts, and reads those of the others with the open incidents. Only the leader sends. While the database is down, it
+ * keeps that role, sends its own alerts, and saves the records later.
  */
 final class ClusterAlertCoordinator {
     private static final long EXCHANGE_INTERVAL_NANOS = Duration.ofSeconds(3).toNanos();
@@ -26,6 +26,9 @@ final class ClusterAlertCoordinator {
 
     /** After a start or a database outage, the time that nodes get to raise their alerts again. */
     private static final long SETTLE_NANOS = Duration.ofMinutes(1).toNanos();
+
+    /** A node that cannot even read the database for this long may be the only one that is left. */
+    private static final long CUT_OFF_NANOS = Duration.ofMinutes(2).toNanos();
 
     private final AlertLedger ledger;
     private final LongSupplier nanos;
@@ -43,6 +46,8 @@ final class ClusterAlertCoordinator {
     private long exchangedNanos;
     private long triedNanos;
     private boolean hasTried;
+    private long readNanos;
+    private boolean hasRole = true;
 
     ClusterAlertCoordinator(AlertLedger ledger, LongSupplier nanos, Incidents incidents) {
         this.incidents = incidents;
@@ -72,15 +77,20 @@ final class ClusterAlertCoordinator {
         if (cluster.isEmpty()) {
             settlingSinceNanos = now;
         }
-        if (hasTried && now - triedNanos < (isQuiet(own) ? QUIET_INTERVAL_NANOS : EXCHANGE_INTERVAL_NANOS)) {
+        boolean isQuiet = isQuiet(own);
+        if (hasTried && now - triedNanos < (isQuiet ? QUIET_INTERVAL_NANOS : EXCHANGE_INTERVAL_NANOS)) {
             return;
         }
         hasTried = true;
         triedNanos = now;
         cluster = save()
-                ? ledger.exchange(own.stream().map(this::marked).toList(), endedOrphans, incidents::isSent)
+                ? ledger.exchange(own.stream().map(this::marked).toList(), endedOrphans, incidents::isSent, isQuiet)
                 : Optional.empty();
         endedOrphans = List.of();
+        cluster.map(AlertLedger.ClusterState::isLeader).or(ledger::isSender).ifPresent(isSender -> {
+            hasRole = isSender;
+            readNanos = nanos.getAsLong();
+        });
         cluster.ifPresent(found -> {
             exchangedAt = Optional.of(found.now());
             exchangedNanos = nanos.getAsLong();
@@ -122,8 +132,13 @@ final class ClusterAlertCoordinator {
         return cluster.isPresent() && nanos.getAsLong() - settlingSinceNanos >= SETTLE_NANOS;
     }
 
+    /** As last read. */
+    boolean hasRole() {
+        return hasRole;
+    }
+
     boolean isSender() {
-        return cluster.map(AlertLedger.ClusterState::isLeader).orElse(true);
+        return hasRole || (cluster.isEmpty() && nanos.getAsLong() - readNanos >= CUT_OFF_NANOS);
     }
 
     private boolean isQuiet(List<Aged> own) {

@@ -24,7 +24,10 @@ public record Incident(Key key, Alert.Severity severity, Instant since, List<Ale
             IncidentKind incident = kind.incident();
             return switch (incident) {
                 case NONE -> ofAlone(alert);
-                case NOT_RECORDED -> new Key(incident, "", "");
+                case NOT_RECORDED ->
+                    alert.fact(AlertWording.REASON).equals(AlertWording.ONE_NODE)
+                            ? ofAlone(alert)
+                            : new Key(incident, "", "");
                 case NOT_DELIVERED -> {
                     if (alert.subject().startsWith(Incidents.INQUIRY_ROUTES)) {
                         yield ofAlone(alert);
@@ -82,7 +85,8 @@ public record Incident(Key key, Alert.Severity severity, Instant since, List<Ale
         Alert lead = evidence.getFirst().withSeverity(severity);
         String others = evidence.stream()
                 .filter(alert -> alert.facts().containsKey(AlertWording.RECEIVER)
-                        && alert.is(kind -> kind.incident() == IncidentKind.NOT_DELIVERED))
+                        && alert.is(kind ->
+                                kind.incident() == IncidentKind.NOT_DELIVERED && kind != AlertKind.PARTICIPANT_FAILING))
                 .map(alert -> Key.first(alert, "route"))
                 .filter(route -> !route.equals(lead.subject()))
                 .distinct()

@@ -31,13 +31,16 @@ public record IncidentCount(long orders, boolean isPartial, String money, String
                 .filter(order -> !order.isEmpty())
                 .toList();
         boolean isCounted = !largest.isEmpty() || key.kind() == IncidentKind.NOT_RECORDED;
+        long sum = largest.values().stream().mapToLong(IncidentCount::number).sum();
+        // The orders whose sagas wait for a shop are mostly those whose deliveries do.
+        long sagas = key.kind() == IncidentKind.NOT_DELIVERED && largest.containsKey("") ? number(largest.get("")) : 0;
         return new IncidentCount(
                 isCounted
-                        ? largest.values().stream()
-                                .mapToLong(IncidentCount::number)
-                                .sum()
+                        ? Math.max(sagas, sum - sagas)
                         : named.stream().distinct().count(),
-                largest.values().stream().anyMatch(alert -> text(alert).startsWith(AlertWording.AT_LEAST))
+                (sagas > 0 && sum > sagas)
+                        || largest.values().stream()
+                                .anyMatch(alert -> text(alert).startsWith(AlertWording.AT_LEAST))
                         // One has only the latest conflict, and the other only the webhooks of one node.
                         || alerts.stream()
                                 .anyMatch(alert ->

@@ -68,7 +68,13 @@ public record IncidentWording(Language language) {
     /** The likeliest cause and the newest order, as far as they are known. */
     public List<String> firstLines(Incident incident) {
         return Stream.concat(
-                        incident.error().stream().map(error -> text("cause", error.in(language))),
+                        incident.error().stream()
+                                .map(error -> text(
+                                        incident.key().kind() == IncidentKind.NEEDS_DECISION
+                                                        && incident.count().orders() > 1
+                                                ? "cause.latest"
+                                                : "cause",
+                                        error.in(language))),
                         Stream.of(incident.count().newestOrder())
                                 .filter(order -> !order.isEmpty())
                                 .map(order -> text("newest", order)))

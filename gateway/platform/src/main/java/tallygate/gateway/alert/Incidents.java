@@ -14,13 +14,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tallygate.gateway.alert.AlertLedger.Aged;
 
-/** Sorts the open alerts into incidents, and decides which of those must wait. Not thread-safe. */
+/** Sorts the open alerts into incidents. Not thread-safe. */
 public final class Incidents {
     /** The fact of an alert that is evidence under another. It names that alert's kind. */
     public static final String CAUSE = "cause";
 
     /** The fact that lists the endpoints which an alert is about, separated by {@value #SEPARATOR}. */
     public static final String ENDPOINTS = "endpoints";
+
+    /** The fact that names the only participant whose failure can be the alert's cause. */
+    public static final String PARTICIPANT = "participant";
 
     public static final String SEPARATOR = ", ";
 
@@ -40,8 +43,6 @@ public final class Incidents {
 
     /** A webhook may be lost this long after the last alert about its cause. */
     private static final Duration LOSS_MARGIN = Duration.ofMinutes(2);
-
-    private static final Duration HIDDEN_MAX = Duration.ofMinutes(10);
 
     /** The open ones, and those that have ended lately. */
     private final List<TrackedIncident> all = new ArrayList<>();
@@ -120,14 +121,9 @@ public final class Incidents {
         open().toList().forEach(incident -> incident.update(now, isComplete));
         open().forEach(this::joinIfMigrated);
 
-        Optional<TrackedIncident> notRecorded = open().filter(
-                        incident -> incident.key.kind() == IncidentKind.NOT_RECORDED)
-                .findFirst();
         for (TrackedIncident incident : all) {
-            incident.isWaiting =
-                    notRecorded.filter(cause -> hides(cause, incident, now)).isPresent();
+
             if (incident.announcedAt == null
-                    && !incident.isWaiting
                     && (incident.isReopened
                             || incident.members.stream()
                                     .anyMatch(aged -> aged.age().compareTo(gather) >= 0))) {
@@ -138,16 +134,6 @@ public final class Incidents {
                     .filter(aged -> !aged.alert().kind().equals(lead.kind()))
                     .forEach(aged -> marks.put(aged.alert().key(), lead.kind()));
         }
-    }
-
-    private static boolean hides(TrackedIncident notRecorded, TrackedIncident other, Instant now) {
-        // The database's repair does not bring back the webhooks that it has lost.
-        return other.key.kind() != IncidentKind.NOT_RECORDED
-                && !other.kinds.contains(AlertKind.WEBHOOKS_LOST.code())
-                && (notRecorded.announcedAt == null
-                        || !hasPassed(HIDDEN_MAX, notRecorded.announcedAt, now)
-                        || (other.announcedAt == null
-                                && other.latest().evidence().getFirst().is(AlertKind::waitsForDatabase)));
     }
 
     private void place(Aged published, Instant now) {
@@ -207,7 +193,10 @@ public final class Incidents {
                             .flatMap(channel -> incident.unresolvedAt(channel).stream())
                             .noneMatch(sent -> sent.key().equals(alert.key()));
         }
-        if (isRecent && named.stream().anyMatch(incident.kinds::contains)) {
+        String participant = alert.fact(PARTICIPANT);
+        if (isRecent
+                && named.stream().anyMatch(incident.kinds::contains)
+                && (participant.isEmpty() || incident.has(AlertKind.PARTICIPANT_FAILING, participant))) {
             return true;
         }
         if (incident.key.kind() == IncidentKind.NOT_RECORDED) {

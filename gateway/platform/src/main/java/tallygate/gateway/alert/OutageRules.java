@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,24 +87,30 @@ public final class OutageRules {
         checkQueues(now);
     }
 
+    /** The jobs that the database fails, as when one table is damaged, are evidence of the first of them. */
     private void checkJobs() {
-        alerts.replace(
-                AlertKind.JOB_STALE,
-                meters.find("tallygate.job.stale").gauges().stream()
-                        .filter(stale -> stale.value() > 0)
-                        .map(stale -> new Alert(
-                                AlertKind.JOB_STALE,
-                                tag(stale, "name"),
-                                Alert.Severity.WARNING,
-                                "A background job keeps failing or hangs. The node's log has the error.",
-                                Map.of("node", node)))
-                        .map(alert -> jobError.apply(alert.subject())
-                                .map(alert::withError)
-                                .orElse(alert))
-                        .map(alert -> alert.subject().equals(GAP_CHECK)
-                                ? Incidents.explainedBy(AlertKind.PROVIDER_NOT_ASKED, alert)
-                                : alert)
-                        .toList());
+        List<Alert> stale = new ArrayList<>();
+        boolean hasDatabaseFault = false;
+        for (String job : meters.find("tallygate.job.stale").gauges().stream()
+                .filter(gauge -> gauge.value() > 0)
+                .map(gauge -> tag(gauge, "name"))
+                .sorted()
+                .toList()) {
+            var alert = new Alert(
+                    AlertKind.JOB_STALE,
+                    job,
+                    Alert.Severity.WARNING,
+                    "A background job keeps failing or hangs. The node's log has the error.",
+                    Map.of("node", node));
+            Optional<Sentence> error = jobError.apply(job);
+            if (error.isPresent()) {
+                alert = alert.withError(error.get()).withFact(AlertWording.REASON, "database");
+                alert = hasDatabaseFault ? Incidents.explainedBy(AlertKind.JOB_STALE, alert) : alert;
+                hasDatabaseFault = true;
+            }
+            stale.add(job.equals(GAP_CHECK) ? Incidents.explainedBy(AlertKind.PROVIDER_NOT_ASKED, alert) : alert);
+        }
+        alerts.replace(AlertKind.JOB_STALE, stale);
     }
 
     /** Catches what heartbeats miss, such as a locked or full task table. */

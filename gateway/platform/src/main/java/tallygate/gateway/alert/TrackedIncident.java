@@ -53,11 +53,7 @@ public final class TrackedIncident {
             Instant at,
             Set<String> causes,
             List<Alert> unresolved,
-            @Nullable Boolean wasCritical) {
-        Told with(Severity other, List<Alert> left) {
-            return new Told(other, firstAt, at, causes, left, wasCritical);
-        }
-    }
+            @Nullable Boolean wasCritical) {}
 
     final Incident.Key key;
     private final Instant openedAt;
@@ -80,7 +76,7 @@ public final class TrackedIncident {
     private Incident latest;
     private Incident worst;
     private Instant activeAt;
-    private Instant criticalAt = Instant.EPOCH;
+
     Instant causeSeenAt = Instant.EPOCH;
     Instant grownAt = Instant.EPOCH;
     boolean isReopened;
@@ -95,7 +91,7 @@ public final class TrackedIncident {
     final transient List<Aged> members = new ArrayList<>();
 
     final transient List<Aged> symptoms = new ArrayList<>();
-    transient boolean isWaiting;
+
     private transient List<Alert> evidence = List.of();
 
     @JsonCreator
@@ -126,7 +122,11 @@ public final class TrackedIncident {
     void update(Instant now, boolean isComplete) {
         if (members.isEmpty()) {
             causes.clear();
-            if (isComplete && isQuiet(activeAt, now)) {
+            if (isComplete
+                    && hasPassed(
+                            isReopened ? QUIET_IF_REOPENED : key.kind() == IncidentKind.NONE ? Duration.ZERO : QUIET,
+                            activeAt,
+                            now)) {
                 endedAt = now;
             }
             return;
@@ -135,12 +135,7 @@ public final class TrackedIncident {
         evidence = all.stream().map(Aged::alert).toList();
         Severity severity =
                 evidence.stream().map(Alert::severity).max(Enum::compareTo).orElseThrow();
-        if (severity == Severity.CRITICAL) {
-            isReopened |= latest.severity() != severity && worst.severity() == severity;
-            criticalAt = now;
-        } else if (latest.severity() == Severity.CRITICAL && !(isComplete && isQuiet(criticalAt, now))) {
-            severity = Severity.CRITICAL;
-        }
+
         List<Alert> oldestFirst = all.stream()
                 .sorted(Comparator.comparing(Aged::age).reversed())
                 .map(Aged::alert)
@@ -166,11 +161,6 @@ public final class TrackedIncident {
                 grownAt = now;
             }
         }
-    }
-
-    private boolean isQuiet(Instant since, Instant now) {
-        Duration quiet = key.kind() == IncidentKind.NONE ? Duration.ZERO : QUIET;
-        return hasPassed(isReopened ? QUIET_IF_REOPENED : quiet, since, now);
     }
 
     /** Also if the clock has gone back by that much. */
@@ -250,6 +240,19 @@ public final class TrackedIncident {
                 channel,
                 new Told(lead.severity(), before.map(Told::firstAt).orElse(at), at, known, unresolved, wasCritical));
         announcedAt = announcedAt == null ? at : announcedAt;
+    }
+
+    void recordResolved(String channel) {
+        told.computeIfPresent(
+                channel,
+                (_, sent) -> new Told(
+                        sent.severity(), sent.firstAt(), sent.at(), sent.causes(), List.of(), sent.wasCritical()));
+    }
+
+    /** Whether such an alert keeps it open, or did when it was last active. */
+    boolean has(AlertKind kind, String subject) {
+        return latest().has(kind.code(), subject)
+                || members.stream().anyMatch(aged -> aged.alert().key().equals(Alert.key(kind.code(), subject)));
     }
 
     /** Empty if the channel has got nothing, or if its last word was RESOLVED. */

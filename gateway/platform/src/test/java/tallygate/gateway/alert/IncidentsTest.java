@@ -260,43 +260,44 @@ class IncidentsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"NOTICE", "CRITICAL"})
-    void anIncidentIsAWarningAgainWhenItsCriticalAlertsAreOver(Severity channel) throws Exception {
+    void anIncidentIsResolvedOnceAtItsEndAlsoIfItsCriticalAlertsEndBefore(Severity channel) throws Exception {
         channel(channel);
-        Alert oneOrder = raise(AlertKind.DELIVERY_FAILING, "a", WARNING, "orders", "1", "error", "HTTP 500");
-        pass(ofMinutes(1));
         Alert down = raise(AlertKind.ROUTE_FAILING, "a", CRITICAL, "error", "HTTP 502");
+        Alert oneOrder = raise(AlertKind.DELIVERY_FAILING, "a", WARNING, "orders", "1", "error", "HTTP 502");
         pass(ofMinutes(1));
         resolve(down);
-        pass(ofMinutes(5));
-        assertThat(TEXT.body(messages.getLast())).contains("Still open: Orders have not reached shop:443 (1 order)");
-        alerts.raise(down);
-        pass(ofMinutes(1));
-        resolve(down, oneOrder);
-        pass(ofMinutes(30));
+        pass(ofHours(1));
+        assertThat(told()).containsExactly("critical route-failing");
 
-        String outage = "critical route-failing";
-        assertThat(told())
-                .isEqualTo(
-                        channel == CRITICAL
-                                ? List.of(outage, "resolved route-failing", outage, "resolved route-failing")
-                                : List.of(
-                                        "warning delivery-failing",
-                                        outage,
-                                        "resolved route-failing",
-                                        outage,
-                                        "resolved delivery-failing, resolved route-failing"));
+        resolve(oneOrder);
+        pass(ofMinutes(6));
+        assertThat(told()).containsExactly("critical route-failing", "resolved route-failing");
     }
 
     @Test
-    void whatIsLeftOfAnOutageIsSentWithItsResolution() throws Exception {
-        Alert down = raise(AlertKind.ROUTE_FAILING, "a", CRITICAL);
+    void aShopThatIsAlsoAParticipantHasOneIncidentAndOnlyItsOwnSagas() throws Exception {
+        alerts.participants(Map.of("ship", "shop:443", "stock", "depot:443"));
+        raise(AlertKind.PARTICIPANT_FAILING, "ship", CRITICAL, "sagas", "3");
+        raise(AlertKind.PARTICIPANT_FAILING, "stock", CRITICAL, "sagas", "1");
+        for (String participant : List.of("ship", "stock")) {
+            raise(
+                    AlertKind.SAGA_HELD,
+                    "of-" + participant,
+                    WARNING,
+                    "cause",
+                    "participant-failing",
+                    "participant",
+                    participant);
+        }
         pass(ofMinutes(1));
-        resolve(down);
-        raise(AlertKind.DELIVERY_FAILING, "a", WARNING);
-        pass(ofHours(1));
+        raise(AlertKind.ROUTE_FAILING, "a", CRITICAL, "orders", "4");
+        pass(ofMinutes(4));
 
-        assertThat(told())
-                .containsExactly("critical route-failing", "warning delivery-failing, resolved route-failing");
+        assertThat(messages).hasSize(1);
+        assertThat(alerts.incidents())
+                .map(incident -> incident.key().scope() + " " + incident.count().ordersText() + " "
+                        + incident.evidence().stream().map(Alert::subject).toList())
+                .containsExactlyInAnyOrder("shop:443 ≥ 4 [a, ship, of-ship]", "stock 1 [stock, of-stock]");
     }
 
     @ParameterizedTest
@@ -403,16 +404,15 @@ class IncidentsTest {
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"DATABASE_DOWN", "CALLBACKS_NOT_STORED", "BOOKING_STALLED", "WEBHOOKS_LOST"})
-    void whilePaymentsAreNotRecordedAllElseWaitsButIsNotLost(AlertKind kind) throws Exception {
+            names = {"DATABASE_DOWN", "CALLBACKS_NOT_STORED", "BOOKING_STALLED"})
+    void aDatabaseFaultDelaysNoIncidentAndExplainsOnlyWhatItCauses(AlertKind kind) throws Exception {
         Alert down = raise(AlertKind.DATABASE_DOWN, "database", CRITICAL);
+        pass(ofMinutes(1));
+        resolve(down);
         raise(kind, "a", CRITICAL);
-        pass(ofMinutes(10));
-        assertThat(told()).containsExactly("critical database-down");
-        assertThat(alerts.hasSentAll()).isTrue();
+        pass(kind.minAge().plusSeconds(40));
 
-        pass(ofMinutes(20));
-        boolean waitsLonger = List.of(
+        boolean isEvidence = List.of(
                         "job-stale",
                         "clock-skew",
                         "clock-stops-work",
@@ -421,11 +421,15 @@ class IncidentsTest {
                         "gap-found",
                         "no-traffic")
                 .contains(kind.code());
-        assertThat(told()).hasSize(waitsLonger ? 1 : 2);
+        assertThat(messages)
+                .flatMap(AlertMessage::raised)
+                .map(Alert::kind)
+                .isEqualTo(isEvidence ? List.of("database-down") : List.of("database-down", kind.code()));
+        assertThat(alerts.hasSentAll()).isTrue();
 
-        resolve(down);
         pass(ofMinutes(16));
         assertThat(messages)
+                .as("once it has outlasted the fault")
                 .flatMap(AlertMessage::raised)
                 .map(Alert::kind)
                 .containsExactly("database-down", kind.code());

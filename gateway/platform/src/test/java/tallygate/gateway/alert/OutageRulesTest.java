@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -145,5 +146,26 @@ class OutageRulesTest {
 
         meters.timer("tallygate.ack.time").record(Duration.ofMillis(1));
         assertThat(alertsAfter(5)).isEmpty();
+    }
+
+    @Test
+    void jobsThatTheDatabaseFailsAreOneFaultOfTheDatabase() {
+        gauge("tallygate.job.stale", 1, "name", "retention");
+        gauge("tallygate.job.stale", 1, "name", "audit");
+        alertsAfter(90);
+
+        var incidents = new Incidents();
+        incidents.update(
+                alertManager.open().stream()
+                        .map(alert -> new AlertLedger.Aged(alert, Duration.ofMinutes(1)))
+                        .toList(),
+                Instant.EPOCH,
+                Duration.ZERO,
+                true);
+
+        assertThat(incidents.all()).singleElement().satisfies(incident -> {
+            assertThat(incident.latest().evidence()).hasSize(2);
+            assertThat(AlertProblem.of(incident.latest().lead())).contains(AlertProblem.DATABASE);
+        });
     }
 }

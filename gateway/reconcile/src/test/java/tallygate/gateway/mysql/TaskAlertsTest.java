@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,8 +24,8 @@ class TaskAlertsTest {
 
     private final AlertManager alertManager =
             new AlertManager(new LoggedAlerts(), InstantSource.system(), System::nanoTime, new SimpleMeterRegistry());
-    private final TaskAlerts taskAlerts =
-            new TaskAlerts(RIG.stores().reconcile().taskHealth(), RIG.stores().admin(), alertManager);
+    private final TaskAlerts taskAlerts = new TaskAlerts(
+            RIG.stores().reconcile().taskHealth(), RIG.stores().admin(), alertManager, _ -> Optional.empty());
 
     @BeforeEach
     void empty() {

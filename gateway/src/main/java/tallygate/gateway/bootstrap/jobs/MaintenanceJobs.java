@@ -3,6 +3,7 @@ package tallygate.gateway.bootstrap.jobs;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -164,7 +165,13 @@ public final class MaintenanceJobs implements AutoCloseable {
         startReconciliationJobs(isLoadingHistory);
         startAuditJobs();
 
-        jobs.schedule("bulk-retry", BulkRetryRunner.INTERVAL, new BulkRetryRunner(stores.bulk(), incarnation)::advance);
+        var bulkRetries = new BulkRetryRunner(
+                stores.bulk(),
+                incarnation,
+                route -> Optional.ofNullable(config.get().routes().get(route))
+                        .map(RouteConfig::concurrency)
+                        .orElse(1));
+        jobs.schedulePaced("bulk-retry", BulkRetryRunner.INTERVAL, bulkRetries::step);
         jobs.schedule(
                 "outage-follow-up",
                 OutageFollowUp.INTERVAL,
@@ -313,7 +320,7 @@ public final class MaintenanceJobs implements AutoCloseable {
                 () -> orders.step() ? NextRun.NOW : NextRun.after(MySqlOrderCheckStore.INTERVAL));
         var discrepancies = new OpenDiscrepanciesJob(
                 stores.discrepancies(), stores.responseForms(), runtime.alerts(), runtime.meters());
-        jobs.schedule("open-discrepancies", OpenDiscrepanciesJob.INTERVAL, discrepancies::run);
+        jobs.schedulePaced("open-discrepancies", OpenDiscrepanciesJob.INTERVAL, discrepancies::step);
     }
 
     private void startLong(String name, Duration retryDelay, JobScheduler.PacedTask task) {

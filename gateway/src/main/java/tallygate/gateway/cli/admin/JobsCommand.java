@@ -80,13 +80,11 @@ public final class JobsCommand extends BaseCommand {
             @Mixin DeliveriesCommand.ReasonOption why,
             @Parameters(paramLabel = "JOB", descriptionKey = "JOB") long job,
             @Option(names = "--count", required = true, paramLabel = "N") int count,
-            @Option(names = "--pace", defaultValue = "5", paramLabel = "N") int pace,
+            @Option(names = "--pace", paramLabel = "N") Optional<Integer> pace,
             @Option(names = "--no-canary") boolean skipsCanary) {
-        return gateway.run(
-                api -> api.post(
-                        "/api/v1/jobs/" + job + "/start",
-                        Map.of("count", count, "reason", why.reason, "pace", pace, "canary", !skipsCanary)),
-                JobsCommand::line);
+        Map<String, Object> begin = new HashMap<>(Map.of("count", count, "reason", why.reason, "canary", !skipsCanary));
+        pace.ifPresent(perSecond -> begin.put("pace", perSecond));
+        return gateway.run(api -> api.post("/api/v1/jobs/" + job + "/start", begin), JobsCommand::line);
     }
 
     @Command(mixinStandardHelpOptions = true)

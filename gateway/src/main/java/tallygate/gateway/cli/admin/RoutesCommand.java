@@ -42,7 +42,7 @@ public final class RoutesCommand {
     }
 
     /** A route that delivers is always called active, because scripts look for that word. */
-    private static String status(JsonNode lane) {
+    static String status(JsonNode lane) {
         String status = lane.path("status").asText();
         return switch (status) {
             case "active" -> message("state.active");
@@ -84,7 +84,7 @@ public final class RoutesCommand {
         return pauses.isEmpty() ? lane.path("lastError").asText("") : String.join("; ", pauses);
     }
 
-    private static String pending(JsonNode lane) {
+    static String pending(JsonNode lane) {
         return lane.path("pending").asText("") + (lane.path("pending").asInt() < TaskCounts.COUNT_MAX ? "" : "+");
     }
 

@@ -28,7 +28,6 @@ import tallygate.gateway.task.TaskId;
 
 /** Groups failed tasks by cause, and plans and controls bulk jobs. */
 public final class JobsApi {
-    private static final int DEFAULT_RATE = 5;
     private static final int RATE_MAX = 100;
 
     /**
@@ -82,7 +81,7 @@ public final class JobsApi {
      * A request to start a job.
      *
      * @param count must equal the number of planned tasks
-     * @param pace tasks per second, 1..100, default 5
+     * @param pace tasks per second, 1..100; without it, as many are under way as the route's concurrency
      * @param canary 1, then 10, then all, stopping at the first new failure; default true
      */
     public record Begin(int count, String reason, Optional<Integer> pace, Optional<Boolean> canary) {}
@@ -230,8 +229,8 @@ public final class JobsApi {
             throw ProblemException.badRequest(
                     "count", "error.wrong-count", job.progress().total(), request.count());
         }
-        int pace = request.pace().orElse(DEFAULT_RATE);
-        if (pace < 1 || pace > RATE_MAX) {
+        int pace = request.pace().orElse(0);
+        if (request.pace().isPresent() && (pace < 1 || pace > RATE_MAX)) {
             throw ProblemException.badRequest("pace", "error.out-of-range", RATE_MAX, pace);
         }
         BulkJob.Plan plan = new BulkJob.Plan(
@@ -246,10 +245,10 @@ public final class JobsApi {
         if (!needsApproval) {
             return OptionalLong.empty();
         }
-        Sentence effect = Sentence.of(
-                        plan.hasCanary() ? "effect.bulk-canary" : "effect.bulk",
-                        job.progress().total(),
-                        plan.pace())
+        int total = job.progress().total();
+        Sentence effect = (pace == 0
+                        ? Sentence.of(plan.hasCanary() ? "effect.bulk-unpaced-canary" : "effect.bulk-unpaced", total)
+                        : Sentence.of(plan.hasCanary() ? "effect.bulk-canary" : "effect.bulk", total, pace))
                 .append(job.cause());
         return OptionalLong.of(approvals.request(new StartJob(job.id(), effect), actor, plan.reason()));
     }

@@ -115,7 +115,7 @@ public final class JobPages {
         JobsApi.Begin request = new JobsApi.Begin(
                 number(call, "count", call.requiredField("count")),
                 call.requiredField("reason"),
-                call.form("pace").map(pace -> number(call, "pace", pace)),
+                call.form("pace").filter(pace -> !pace.isBlank()).map(pace -> number(call, "pace", pace)),
                 Optional.of(!call.form("how").orElse("").equals("all")));
         OptionalLong approval = jobs.start(job, request, call.actor());
         return Notice.done(approval.isPresent() ? "notice.awaits-approval" : "notice.job-started")

@@ -6,6 +6,7 @@ import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.HttpResponseWriter;
 import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.RequestHeaders;
+import com.linecorp.armeria.common.logging.RequestLogProperty;
 import com.linecorp.armeria.common.util.EventLoopGroups;
 import com.linecorp.armeria.common.util.ThreadFactories;
 import com.linecorp.armeria.server.HttpStatusException;
@@ -14,6 +15,7 @@ import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.ServerTlsConfig;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import io.netty.channel.Channel;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -46,6 +49,9 @@ public final class WebServer implements AutoCloseable {
 
     /** A shop in a sale keeps a connection for each of its threads, and must leave some to the console and probes. */
     private static final int CONNECTIONS_MAX = 4096;
+    /** Connections are accepted in batches, before any is closed to make room. */
+    private static final int ACCEPTED_AT_ONCE = 256;
+
     /** HTTP/2 streams per connection: a page, its assets and a few event streams. */
     private static final int STREAMS_MAX = 64;
 
@@ -55,11 +61,14 @@ public final class WebServer implements AutoCloseable {
     private final ExecutorService threads;
     private final Handler handler;
     private final BodyBudget budget;
+    private final OpenConnections connections;
     private final boolean isEncrypted;
     private final SecurityHeaders securityHeaders;
     private final RequestAge age = new RequestAge(System::nanoTime);
 
-    private WebServer(InetSocketAddress bind, Optional<ReloadingTls> tls, Handler handler, long heapBytes) {
+    private WebServer(
+            InetSocketAddress bind, Optional<ReloadingTls> tls, Handler handler, long heapBytes, int connectionsMax) {
+        this.connections = new OpenConnections(connectionsMax);
         this.handler = handler;
         this.budget = new BodyBudget(heapBytes);
         this.isEncrypted = tls.isPresent();
@@ -77,7 +86,8 @@ public final class WebServer implements AutoCloseable {
         ServerBuilder builder = Server.builder()
                 .bossGroupFactory(_ -> eventLoop)
                 .workerGroup(eventLoop, true)
-                .maxNumConnections(CONNECTIONS_MAX)
+                .maxNumConnections(connectionsMax + ACCEPTED_AT_ONCE)
+                .childChannelPipelineCustomizer(pipeline -> connections.add(pipeline.channel()))
                 .http2MaxStreamsPerConnection(STREAMS_MAX)
                 // Lets a client finish sending a refused upload, so that it gets the response and no stream reset.
                 .requestAutoAbortDelay(Duration.ofSeconds(2))
@@ -119,11 +129,12 @@ public final class WebServer implements AutoCloseable {
 
     /** @throws UncheckedIOException if the address cannot be bound */
     public static WebServer start(InetSocketAddress bind, Optional<ReloadingTls> tls, Handler handler) {
-        return start(bind, tls, handler, Runtime.getRuntime().maxMemory());
+        return start(bind, tls, handler, Runtime.getRuntime().maxMemory(), CONNECTIONS_MAX);
     }
 
-    static WebServer start(InetSocketAddress bind, Optional<ReloadingTls> tls, Handler handler, long heapBytes) {
-        WebServer web = new WebServer(bind, tls, handler, heapBytes);
+    static WebServer start(
+            InetSocketAddress bind, Optional<ReloadingTls> tls, Handler handler, long heapBytes, int connectionsMax) {
+        WebServer web = new WebServer(bind, tls, handler, heapBytes, connectionsMax);
         try {
             web.server.start().join();
         } catch (CompletionException e) {
@@ -143,10 +154,27 @@ public final class WebServer implements AutoCloseable {
     /** A body is read only once it has its share of the budget. */
     private HttpResponse serve(ServiceRequestContext context, HttpRequest request) {
         BodyBudget.Share share = budget.new Share();
+        boolean isUpload = handler.isUpload(request.method().name(), context.path());
+        Channel connection = Objects.requireNonNull(
+                context.log().ensureAvailable(RequestLogProperty.SESSION).channel());
+        if (isUpload || request.isEmpty()) {
+            connections.markBusy(connection);
+        } else {
+            var _ = request.whenComplete()
+                    .thenRunAsync(
+                            () -> {
+                                if (!context.log().isComplete()) {
+                                    connections.markBusy(connection);
+                                }
+                            },
+                            connection.eventLoop());
+        }
+        var _ = context.log()
+                .whenComplete()
+                .thenRunAsync(() -> connections.markWaiting(connection), connection.eventLoop());
+
         CompletableFuture<AdminResponse> reply =
-                handler.isUpload(request.method().name(), context.path())
-                        ? upload(context, request, share)
-                        : bounded(context, request, share);
+                isUpload ? upload(context, request, share) : bounded(context, request, share);
         // A response may quote the body, and a handler may outlive its connection, so the share waits for both.
         var _ = context.log().whenComplete().thenRun(() -> reply.whenComplete((_, _) -> share.shrinkTo(0)));
         return HttpResponse.of(reply.thenApply(response -> toResponse(context, response)));

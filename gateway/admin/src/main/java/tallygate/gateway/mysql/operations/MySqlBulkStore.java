@@ -5,10 +5,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
 import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.NoteColumns;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
@@ -28,7 +31,8 @@ public final class MySqlBulkStore implements BulkStore {
 
     private static final String PLAN =
             "INSERT INTO bulk_job (action, selection, cause, requested_by, origin, total) VALUES (?, ?, ?, ?, ?, ?)";
-    private static final String ITEM = "INSERT INTO bulk_item (job_id, seq, task_id, lease_epoch) VALUES (?, ?, ?, ?)";
+    private static final MultiRowSql ITEMS =
+            MultiRowSql.of("INSERT INTO bulk_item (job_id, seq, task_id, lease_epoch) VALUES (…)", "(?, ?, ?, ?)");
 
     private static final String JOB = """
         SELECT id, cause, requested_by, reason, per_second, canary, status, note, note_sentence, created_at, selection, action
@@ -44,6 +48,19 @@ public final class MySqlBulkStore implements BulkStore {
          WHERE i.job_id = ? AND i.state = {item.sent} AND t.status = {task.pending} AND t.wait_reason = {wait.held}
          LIMIT 1
         """;
+    /** A task that waits for a retry, for its order or for an operator takes none of the route's concurrency. */
+    private static final String UNDER_WAY = """
+        SELECT COUNT(*) AS total FROM bulk_item i STRAIGHT_JOIN async_task t ON t.id = i.task_id
+         WHERE i.job_id = ? AND i.state = {item.sent} AND t.status IN ({task.pending}, {task.processing}) AND t.retry_count = 0
+           AND t.wait_reason NOT IN ({wait.held}, {wait.early})
+        """;
+
+    private static final String NEXT_ROUTES = """
+        SELECT DISTINCT t.route
+          FROM (SELECT task_id FROM bulk_item WHERE job_id = ? AND state = {item.waiting} ORDER BY seq LIMIT 100) i
+          STRAIGHT_JOIN async_task t ON t.id = i.task_id
+        """;
+
     private static final String COUNT =
             "SELECT state, COUNT(*) AS total FROM bulk_item WHERE job_id = ? GROUP BY state";
 
@@ -134,10 +151,12 @@ public final class MySqlBulkStore implements BulkStore {
                     actor.origin(),
                     tasks.size());
             long job = session.lastInsertId();
-            int seq = 0;
-            for (Selected task : tasks) {
-                session.update(ITEM, job, ++seq, task.id(), task.epoch());
-            }
+            var seq = new AtomicInteger();
+            Batches.update(
+                    session,
+                    ITEMS,
+                    tasks,
+                    (to, task) -> to.addAll(job, seq.incrementAndGet(), task.id(), task.epoch()));
             audit(session, actor, "job-plan", job, "tasks=" + tasks.size(), cause);
             return job;
         });
@@ -206,6 +225,15 @@ public final class MySqlBulkStore implements BulkStore {
     public List<TaskId> inFlight(long job) {
         return transactor.list(
                 "read in-flight tasks of job", row -> new TaskId(row.getLong("task_id")), IN_FLIGHT, job);
+    }
+
+    @Override
+    public Load load(long job) {
+        return transactor.read(
+                "read load of job",
+                session -> new Load(
+                        session.prepare(UNDER_WAY, job).one(row -> row.getInt("total")),
+                        session.prepare(NEXT_ROUTES, job).list(row -> row.getString("route"))));
     }
 
     @Override

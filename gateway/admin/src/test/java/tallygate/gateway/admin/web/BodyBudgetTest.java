@@ -36,7 +36,11 @@ class BodyBudgetTest {
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final WebServer web = WebServer.start(
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(), new Stalling(), 64 << 20);
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            Optional.empty(),
+            new Stalling(),
+            64 << 20,
+            4096);
 
     private final class Stalling implements WebServer.Handler {
         @Override

@@ -9,6 +9,10 @@ import java.util.Arrays;
  */
 public final class BodyBytes {
     private static final int FIRST_BYTES = 8 << 10;
+
+    /** A body up to this size, as nearly every webhook is, may take the budget to twice its limit. */
+    private static final int SMALL_BYTES = 16 << 10;
+
     private static final byte[] NOTHING = {};
 
     private final int max;
@@ -58,7 +62,7 @@ public final class BodyBytes {
 
     private boolean grow(int needed) {
         int capacity = Math.min(max, Math.max(FIRST_BYTES, Math.max(needed, 2 * bytes.length)));
-        if (!budget.tryAcquire(capacity - bytes.length, budgetMax)) {
+        if (!budget.tryAcquire(capacity - bytes.length, capacity <= SMALL_BYTES ? 2 * budgetMax : budgetMax)) {
             return false;
         }
         bytes = Arrays.copyOf(bytes, capacity);

@@ -33,7 +33,8 @@ public final class MySqlPayloadVault implements PayloadVault {
     /** Once a key exists, no node starts without it. One from before still writes plain text, and can read no other. */
     private static final String NODE_WITHOUT_KEY = """
         SELECT 1 FROM node_run
-         WHERE seen_at > UTC_TIMESTAMP(3) - INTERVAL 2 MINUTE AND started_at < (SELECT MIN(created_at) FROM payload_key)
+         WHERE NOT is_stopped AND seen_at > UTC_TIMESTAMP(3) - INTERVAL 2 MINUTE
+           AND started_at < (SELECT MIN(created_at) FROM payload_key)
         """;
 
     private static final String CUSTOMERS =

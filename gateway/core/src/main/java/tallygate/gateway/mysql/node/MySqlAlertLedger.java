@@ -16,6 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertLedger;
+import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.alert.Incidents;
 import tallygate.gateway.alert.TrackedIncident;
 import tallygate.gateway.mysql.encryption.RequestBytes;
@@ -33,12 +34,16 @@ public final class MySqlAlertLedger implements AlertLedger {
     private static final int SUMMARY_MAX = 1_000;
     private static final int FACT_MAX = 2_000;
 
+    /** A quiet sender renews its lease only once a minute. */
+    private static final int QUIET_GRACE_SECONDS = 75;
+
     /** A lease far in the future means that the clock has gone back. If its owner has stopped, nobody would notify. */
     private static final String LEASE = """
         UPDATE alert_teller
            SET owner = ?, lease_until = UTC_TIMESTAMP(3) + INTERVAL 15 SECOND
          WHERE id = 1
-           AND (owner = ? OR lease_until <= UTC_TIMESTAMP(3) OR lease_until > UTC_TIMESTAMP(3) + INTERVAL 1 MINUTE)
+           AND (owner = ? OR lease_until <= UTC_TIMESTAMP(3) - INTERVAL ? SECOND
+                OR lease_until > UTC_TIMESTAMP(3) + INTERVAL 1 MINUTE)
         """;
 
     private static final String NOTIFIER = """
@@ -88,7 +93,8 @@ public final class MySqlAlertLedger implements AlertLedger {
     private static final String RELEASE_HEARTBEAT = "UPDATE alert_teller SET heartbeat_at = NULL WHERE id = 1";
 
     private static final Comparator<Alert> SAYS_MORE = Comparator.comparing(Alert::severity)
-            .thenComparing(alert -> alert.facts().containsKey("error"));
+            .thenComparing(alert -> alert.facts().containsKey("error"))
+            .thenComparing(alert -> alert.facts().containsKey(AlertWording.REASON));
 
     private final Transactor transactor;
     private final long incarnation;
@@ -101,14 +107,37 @@ public final class MySqlAlertLedger implements AlertLedger {
     }
 
     @Override
-    public Optional<ClusterState> exchange(List<Aged> own, List<Alert> endedOrphans, Predicate<Alert> isSent) {
+    public Optional<ClusterState> exchange(
+            List<Aged> own, List<Alert> endedOrphans, Predicate<Alert> isSent, boolean isQuiet) {
         try {
-            ClusterState state =
-                    transactor.transaction("alerts", session -> exchange(session, own, endedOrphans, isSent));
+            if (!isQuiet) {
+                // On its own, so that no node waits for this row while another writes its alerts.
+                transactor.update("lease alert sender", LEASE, incarnation, incarnation, 0);
+            }
+            ClusterState state = transactor.transaction("alerts", session -> {
+                if (isQuiet) {
+                    session.update(LEASE, incarnation, incarnation, QUIET_GRACE_SECONDS);
+                }
+                return exchange(session, own, endedOrphans, isSent);
+            });
             isUnavailable = false;
             return Optional.of(state);
         } catch (StoreException e) {
             failed(e);
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public Optional<Boolean> isSender() {
+        try {
+            return Optional.of(transactor
+                    .list(
+                            "read alert sender",
+                            row -> row.getLong("owner"),
+                            "SELECT owner FROM alert_teller WHERE id = 1")
+                    .contains(incarnation));
+        } catch (StoreException _) {
             return Optional.empty();
         }
     }
@@ -147,7 +176,7 @@ public final class MySqlAlertLedger implements AlertLedger {
 
     private void failed(StoreException e) {
         if (!isUnavailable) {
-            log.warn("kind={} alert coordination is unavailable; each node sends its own alerts", e.kind());
+            log.warn("kind={} alert coordination is unavailable; the sender keeps its role", e.kind());
         }
         isUnavailable = true;
     }
@@ -155,7 +184,7 @@ public final class MySqlAlertLedger implements AlertLedger {
     private ClusterState exchange(
             JdbcSession session, List<Aged> own, List<Alert> endedOrphans, Predicate<Alert> isSent)
             throws SQLException {
-        session.update(LEASE, incarnation, incarnation);
+
         record Notifier(long owner, Instant now, boolean hasIncidents) {}
         Notifier notifier = session.prepare(NOTIFIER, Incidents.REMEMBERED.toSeconds())
                 .one(row -> new Notifier(row.getLong("owner"), row.instant("now"), row.getBoolean("has_incidents")));

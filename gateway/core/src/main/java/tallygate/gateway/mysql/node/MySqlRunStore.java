@@ -2,8 +2,6 @@ package tallygate.gateway.mysql.node;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.node.RunStore;
@@ -15,10 +13,10 @@ public final class MySqlRunStore implements RunStore {
             ON DUPLICATE KEY UPDATE seen_at = UTC_TIMESTAMP(3)
         """;
 
-    private static final String CRASHES = """
-        SELECT host, TIMESTAMPDIFF(SECOND, seen_at, UTC_TIMESTAMP(3)) AS age
-          FROM node_run JOIN (SELECT host, MAX(started_at) AS last_start FROM node_run GROUP BY host) latest USING (host)
-         WHERE seen_at < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND AND seen_at <= last_start AND started_at < last_start
+    private static final String RUNS = """
+        SELECT host, is_stopped, TIMESTAMPDIFF(MICROSECOND, started_at, UTC_TIMESTAMP(3)) DIV 1000 AS started_millis,
+               TIMESTAMPDIFF(MICROSECOND, seen_at, UTC_TIMESTAMP(3)) DIV 1000 AS seen_millis
+          FROM node_run
         """;
 
     private final Transactor transactor;
@@ -34,7 +32,10 @@ public final class MySqlRunStore implements RunStore {
 
     @Override
     public void recordCleanStop(long run) {
-        transactor.update("record a clean stop", "DELETE FROM node_run WHERE id = ?", run);
+        transactor.update(
+                "record a clean stop",
+                "UPDATE node_run SET is_stopped = TRUE, seen_at = UTC_TIMESTAMP(3) WHERE id = ?",
+                run);
     }
 
     @Override
@@ -46,15 +47,14 @@ public final class MySqlRunStore implements RunStore {
     }
 
     @Override
-    public Map<String, List<Duration>> crashes(Duration silentFor) {
-        return transactor
-                .list(
-                        "find crashed nodes",
-                        row -> Map.entry(row.getString("host"), Duration.ofSeconds(row.getLong("age"))),
-                        CRASHES,
-                        silentFor)
-                .stream()
-                .collect(Collectors.groupingBy(
-                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+    public List<Run> runs() {
+        return transactor.list(
+                "list the nodes' processes",
+                row -> new Run(
+                        row.getString("host"),
+                        Duration.ofMillis(row.getLong("started_millis")),
+                        Duration.ofMillis(row.getLong("seen_millis")),
+                        row.getBoolean("is_stopped")),
+                RUNS);
     }
 }

@@ -14,7 +14,7 @@ import tallygate.gateway.worker.policy.RouteRules;
 import tallygate.gateway.worker.policy.WorkRoute;
 
 /**
- * Adapts a route's load to its receiver with a concurrency limit, a rate limit, a circuit breaker and a recovery ramp.
+ * Adapts a route's load to its receiver with a concurrency limit, a rate limit and a circuit breaker.
  * Guarded by the lock of {@code InFlightTasks}.
  */
 public final class RouteLimiter {
@@ -23,8 +23,8 @@ public final class RouteLimiter {
 
     private final BreakerConfig rules;
     private final Optional<CircuitBreaker> breaker;
-    private final AimdLimit limit;
-    private final RecoveryRamp ramp;
+    private final AdaptiveLimit limit;
+
     private final RateWindow window;
     private final LongSupplier nanos;
     private int trips;
@@ -53,8 +53,8 @@ public final class RouteLimiter {
         this.rules = route.rules().breaker().orElse(RouteRules.DEFAULT_BREAKER);
         this.nanos = nanos;
         this.limit =
-                new AimdLimit(route.rules().minConcurrency(), route.limits().concurrency());
-        this.ramp = new RecoveryRamp(rules.ramp());
+                new AdaptiveLimit(route.rules().minConcurrency(), route.limits().concurrency());
+
         this.window = new RateWindow(route.limits().rate(), nanos.getAsLong());
         this.breaker = route.rules().breaker().map(_ -> CircuitBreaker.of(route.name(), config()));
     }
@@ -120,8 +120,7 @@ public final class RouteLimiter {
         if (isBlocked() || running >= calls() || !window.hasRoom(now)) {
             return false;
         }
-        boolean isPermitted = (!isClosed() || ramp.take(now))
-                && breaker.map(CircuitBreaker::tryAcquirePermission).orElse(true);
+        boolean isPermitted = breaker.map(CircuitBreaker::tryAcquirePermission).orElse(true);
         if (isPermitted) {
             window.record(now);
         }
@@ -135,8 +134,9 @@ public final class RouteLimiter {
      */
     public BreakerChange onResult(ReceiverSignal signal, long startedNanos, int running) {
         long now = nanos.getAsLong();
+        long took = Math.max(0, now - startedNanos);
         switch (signal) {
-            case RESPONDED -> limit.onSuccess(running);
+            case RESPONDED -> limit.onSuccess(took, running);
             case BEHIND, OVERLOADED -> limit.onFailure(startedNanos, now);
             case MISCONFIGURED, NONE -> {}
         }
@@ -144,7 +144,7 @@ public final class RouteLimiter {
             return BreakerChange.NONE;
         }
         State before = breaker.get().getState();
-        long took = Math.max(0, now - startedNanos);
+
         switch (signal) {
             case RESPONDED -> breaker.get().onSuccess(took, TimeUnit.NANOSECONDS);
             case OVERLOADED, MISCONFIGURED -> breaker.get().onError(took, TimeUnit.NANOSECONDS, new Failed());
@@ -167,11 +167,11 @@ public final class RouteLimiter {
             trips = before == State.CLOSED ? 1 : trips + 1;
             openUntilNanos = now + rules.openFor(trips).toNanos();
             choiceEndsNanos = OptionalLong.empty();
-            ramp.end();
+
             return before == State.CLOSED ? BreakerChange.OPENED : BreakerChange.REOPENED;
         }
         limit.restart();
-        ramp.begin(now);
+
         return BreakerChange.CLOSED;
     }
 }

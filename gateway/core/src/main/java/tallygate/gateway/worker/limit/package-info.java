@@ -1,4 +1,4 @@
-/** Protects a receiver: circuit breaker, adaptive concurrency limit and recovery ramp. */
+/** Protects a receiver: circuit breaker and adaptive concurrency limit. */
 @NullMarked
 package tallygate.gateway.worker.limit;
 

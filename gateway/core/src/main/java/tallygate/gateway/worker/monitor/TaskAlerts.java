@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ import tallygate.gateway.alert.AlertManager;
 import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.alert.Incidents;
+import tallygate.gateway.node.ProcessInfo;
 import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
@@ -43,6 +45,7 @@ public final class TaskAlerts {
     private final TaskHealthStore health;
     private final AdminStore tasks;
     private final AlertManager alerts;
+    private final Function<String, Optional<Instant>> failingHereSince;
 
     /** By route, the task that last showed it to be failing. */
     private final Map<String, TaskRow> failingRoutes = new HashMap<>();
@@ -53,7 +56,13 @@ public final class TaskAlerts {
     private Set<String> failingEndpoints = Set.of();
     private Set<String> routesWithFailedTasks = Set.of();
 
-    public TaskAlerts(TaskHealthStore health, AdminStore tasks, AlertManager alerts) {
+    /** @param failingHereSince by route, since when all attempts of this node have failed */
+    public TaskAlerts(
+            TaskHealthStore health,
+            AdminStore tasks,
+            AlertManager alerts,
+            Function<String, Optional<Instant>> failingHereSince) {
+        this.failingHereSince = failingHereSince;
         this.health = health;
         this.tasks = tasks;
         this.alerts = alerts;
@@ -158,11 +167,21 @@ public final class TaskAlerts {
                                         AlertKind.DELIVERY_FAILING,
                                         task.route(),
                                         Alert.Severity.WARNING,
-                                        "The receiver accepts other deliveries, but keeps failing this one.",
+                                        "The receiver keeps failing this delivery.",
                                         facts(task))
                                 .withError(task.lastError())
                                 .began(Optional.ofNullable(survey.began().get(task.route()))))
+                        .map(this::withFailingNode)
                         .toList());
+    }
+
+    private Alert withFailingNode(Alert alert) {
+        return failingHereSince
+                        .apply(alert.subject())
+                        .filter(since -> health.hasSucceededSince(alert.subject(), since))
+                        .isPresent()
+                ? alert.withFact(AlertWording.REASON, AlertWording.ONE_NODE).withFact("node", ProcessInfo.nodeName())
+                : alert;
     }
 
     /** A receiver is not down while one of its routes succeeds. */

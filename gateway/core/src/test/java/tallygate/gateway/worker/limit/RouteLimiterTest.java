@@ -7,7 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.config.BreakerConfig;
 import tallygate.gateway.worker.StubHandler;
 import tallygate.gateway.worker.policy.RetryPolicy;
@@ -18,14 +22,7 @@ import tallygate.gateway.worker.policy.WorkRoute;
 class RouteLimiterTest {
     private static final int CONCURRENCY = 64;
     private static final BreakerConfig BREAKER = new BreakerConfig(
-            10,
-            50,
-            Duration.ofSeconds(30),
-            Duration.ofSeconds(5),
-            Duration.ofSeconds(15),
-            3,
-            Duration.ofSeconds(30),
-            Duration.ofDays(1));
+            10, 50, Duration.ofSeconds(30), Duration.ofSeconds(5), Duration.ofSeconds(15), 3, Duration.ofDays(1));
 
     private final AtomicLong nanos = new AtomicLong(1);
     private final RouteLimiter limiter = limiter(Optional.of(BREAKER));
@@ -141,28 +138,78 @@ class RouteLimiterTest {
         assertThat(limiter.tryAcquire(0)).isTrue();
     }
 
-    @Test
-    void rampLimitsCallRateAfterOutage() {
-        open();
+    private void recover(RouteLimiter of) {
+        while (!of.isBlocked()) {
+            call(of, ReceiverSignal.OVERLOADED, 1);
+        }
         tick(Duration.ofSeconds(6));
         for (int n = 0; n < 3; n++) {
-            call(limiter, ReceiverSignal.RESPONDED, 1);
+            call(of, ReceiverSignal.RESPONDED, 1);
         }
-        for (int second = 0; second < 30; second++) {
-            int began = 0;
-            for (int step = 0; step < 1000; step++) {
-                while (limiter.tryAcquire(0)) {
-                    began++;
-                    limiter.onResult(ReceiverSignal.RESPONDED, nanos.get(), CONCURRENCY);
+    }
+
+    /**
+     * Each node uses its whole limit, round after round.
+     *
+     * @param millis the response time, by the calls of all nodes
+     * @return the most calls that the receiver has had at once
+     */
+    private int drain(List<RouteLimiter> nodes, int rounds, IntUnaryOperator millis) {
+        int most = 0;
+        for (int round = 0; round < rounds; round++) {
+            int all = nodes.stream().mapToInt(RouteLimiter::calls).sum();
+            most = Math.max(most, all);
+            long started = nanos.get();
+            tick(Duration.ofMillis(millis.applyAsInt(all)));
+            for (RouteLimiter node : nodes) {
+                int calls = node.calls();
+                for (int n = 0; n < calls; n++) {
+                    node.onResult(ReceiverSignal.RESPONDED, started, calls);
                 }
-                tick(Duration.ofMillis(1));
             }
-            double allowed = RecoveryRamp.FIRST * Math.pow(2, (second + 1) / 3.0);
-            assertThat((double) began)
-                    .as("calls in second %d", second)
-                    .isLessThanOrEqualTo(allowed + 1)
-                    .isGreaterThan(allowed / 2);
         }
+        return most;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void aBacklogKeepsASmallShopBusyWithoutFillingItsQueue(int nodeCount) {
+        List<RouteLimiter> nodes = Stream.generate(() -> limiter(Optional.of(BREAKER)))
+                .limit(nodeCount)
+                .toList();
+        nodes.forEach(this::recover);
+
+        assertThat(drain(nodes, 10_000, calls -> Math.max(200, 200 * calls / 4)))
+                .isBetween(4, 16);
+        assertThat(nodes.stream().mapToInt(RouteLimiter::calls).sum()).isGreaterThanOrEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2_000})
+    void aReceiverThatDoesNotQueueGetsItsFullConcurrencyBack(int millis) {
+        recover(limiter);
+
+        drain(List.of(limiter), 12, _ -> millis);
+        assertThat(limiter.calls()).isGreaterThanOrEqualTo(CONCURRENCY / 2);
+        drain(List.of(limiter), CONCURRENCY / 2, _ -> millis);
+        assertThat(limiter.calls()).isEqualTo(CONCURRENCY);
+    }
+
+    @Test
+    void quickResponsesToRepeatsDoNotMakeRealWorkLookLikeAQueue() {
+        recover(limiter);
+        drain(List.of(limiter), 5, _ -> 2);
+
+        drain(List.of(limiter), 60, _ -> 300);
+
+        assertThat(limiter.calls()).isEqualTo(CONCURRENCY);
+    }
+
+    @Test
+    void aHealthyRouteIsNotThrottledByItsResponseTimes() {
+        drain(List.of(limiter), 5, _ -> 2);
+        drain(List.of(limiter), 100, calls -> 50 * calls);
+
         assertThat(limiter.calls()).isEqualTo(CONCURRENCY);
     }
 

@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
@@ -50,15 +50,16 @@ final class ParticipantIncidents {
 
     /** Marks the alerts that a failing participant explains. */
     List<Alert> withCauses(List<Alert> alerts) {
-        Set<String> explained = new HashSet<>();
-        open.values().forEach(failures -> failures.forEach(one -> explained.add(one.alert() + " " + one.subject())));
+        Map<String, String> participants = new HashMap<>();
+        open.forEach((participant, failures) ->
+                failures.forEach(one -> participants.put(one.alert() + " " + one.subject(), participant)));
         List<Alert> marked = new ArrayList<>();
         for (Alert alert : alerts) {
-            boolean isSymptom = AlertKind.of(alert.kind())
-                    .filter(kind -> explained.contains(kind + " " + alert.subject()))
-                    .isPresent();
-            if (isSymptom) {
-                marked.add(alert.withFact(Incidents.CAUSE, AlertKind.PARTICIPANT_FAILING.code()));
+            Optional<String> participant =
+                    AlertKind.of(alert.kind()).map(kind -> participants.get(kind + " " + alert.subject()));
+            if (participant.isPresent()) {
+                marked.add(alert.withFact(Incidents.CAUSE, AlertKind.PARTICIPANT_FAILING.code())
+                        .withFact(Incidents.PARTICIPANT, participant.get()));
             } else if (alert.kind().equals(AlertKind.SAGA_WAITING.code())
                     && alert.facts().containsKey("error")) {
                 // They go on waiting for a moment after their participant has returned.

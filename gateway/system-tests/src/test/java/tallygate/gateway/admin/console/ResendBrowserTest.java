@@ -130,7 +130,7 @@ class ResendBrowserTest {
         page.click("button.main");
         page.click("button:has-text('Submit')");
         assertThat(page.textContent("aside")).contains("restored a backup");
-        new BulkRetryRunner(rig.stores().bulk(), 9).advance();
+        new BulkRetryRunner(rig.stores().bulk(), 9, _ -> 8).advance();
         awaitAttempt(rig, 4, TaskStatus.SUCCESS);
     }
 
