@@ -134,7 +134,7 @@ public final class CrashMonitor implements AutoCloseable {
         return runs.stream()
                 .filter(other -> !other.equals(run)
                         && other.startedAgo().compareTo(ago) > 0
-                        && other.seenAgo().compareTo(ago) <= 0)
+                        && other.seenAgo().compareTo(ago) < 0)
                 .count();
     }
 

@@ -19,6 +19,7 @@ class CrashMonitorTest {
         its pod comes back under another name | 600 3, 600 0, 2 0 | false
         the only node is restarted | 600 30, 3 0 | false
         it is restarted at once | 600 30, 30 0 | false
+        it crashes just after a clean restart | 30 30, 600 30 stopped, 29 0 | false
         it is killed in a rolling update that has started its successor | 600 3, 600 0, 4 0 | false
         the other node is updated meanwhile | 600 30, 600 9 stopped, 8 0 | true
         a new node freezes soon | 6 3, 600 0 | true
