@@ -70,7 +70,7 @@ final class RedisQueue implements AutoCloseable {
     private final RedisClient client;
     private final List<Thread> loops;
     private volatile boolean isClosed;
-    private volatile boolean isUnavailable;
+
     private volatile boolean canReadResults;
     private byte @Nullable [] oldestMessage;
 
@@ -110,6 +110,8 @@ final class RedisQueue implements AutoCloseable {
     }
 
     private void loop(LoopBody round) {
+        // A full Redis still serves the loop that only reads.
+        boolean isUnavailable = false;
         while (!isClosed) {
             try {
                 round.run();

@@ -178,7 +178,7 @@ class SagaOutageFlowTest {
             UPDATE saga_instance SET status = IF(biz_id = 'compensating', 3, status), crashes = 2, lease_owner = 7,
                                      next_retry_time = UTC_TIMESTAMP(3)\
             """);
-        gateway.advance(Duration.ofSeconds(2));
+        gateway.advance(Duration.ofSeconds(12));
         assertThat(causes()).hasSize(3).allMatch(alert -> alert.startsWith("saga-held"));
         gateway.stripe("shop", gateway.payment("running", 5000));
         gateway.stripe("shop", gateway.payment("created", 5000));

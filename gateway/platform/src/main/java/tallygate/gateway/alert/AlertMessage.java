@@ -14,11 +14,11 @@ import java.util.UUID;
  */
 public record AlertMessage(UUID id, List<Incident> incidents, List<Ending> endings, int omitted) {
     /**
-     * The end of an incident, or of its critical alerts.
+     * The end of an incident.
      *
-     * @param until when it last had such an alert
+     * @param until when it last had an alert
      * @param resolved its sent alerts, unless another incident that the channel knows still has them
-     * @param stillOpen the other incidents of its routes and accounts, and what is left of itself
+     * @param stillOpen the other incidents of its routes and accounts
      */
     public record Ending(Incident worst, Instant until, List<Alert> resolved, List<Incident> stillOpen) {}
 

@@ -3,7 +3,6 @@ package tallygate.gateway.saga.run;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import tallygate.callback.Sentence;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.saga.SagaLease;
 import tallygate.gateway.saga.SagaSnapshot;
@@ -62,9 +61,6 @@ final class MeteredSagaStore implements SagaTransitionStore {
                     "tries",
                     tries);
             alerts.accept(SagaAlerts.deadLetter(letter.requestId(), facts).withError(letter.error()));
-        }
-        if (transition.leaseAction() instanceof Transition.LeaseAction.Hold(Sentence why)) {
-            alerts.accept(SagaAlerts.held(transition.lease().row(), type, bizId, why));
         }
     }
 
