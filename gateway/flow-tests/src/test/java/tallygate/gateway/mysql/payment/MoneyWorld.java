@@ -907,6 +907,10 @@ final class MoneyWorld {
             if (finding.kind().equals(LedgerFindings.UNDELIVERED)
                     && receiver(LedgerFindings.undeliveredRoute(finding.reference()))
                             instanceof SimulatedPlugin plugin) {
+                if (finding.detail().contains("Once the deliveries are done")
+                        && number("SELECT COUNT(*) FROM async_task WHERE status IN (0, 1, 3)") > 0) {
+                    continue;
+                }
                 Matcher sender = BATCH_SENDER.matcher(finding.detail());
                 boolean isOfBatch = sender.find();
                 if (isOfBatch

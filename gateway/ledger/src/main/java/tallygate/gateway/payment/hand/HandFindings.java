@@ -89,6 +89,13 @@ public final class HandFindings {
                 Sentence.of("by-hand.reported", describe(pair.booking().account(), Side.of(pair.movement()))));
     }
 
+    static DiscrepancyFinding overwritten(HandPair pair, long task) {
+        return check(
+                pair.booking(),
+                task,
+                Sentence.of("by-hand.overwritten", describe(pair.booking().account(), Side.of(pair.movement()))));
+    }
+
     /** Asks a person to check the receivers, because the ledger no longer has what was booked there by hand. */
     static DiscrepancyFinding check(HandBooking booking, long task, Sentence cause) {
         Side booked = Side.of(booking);

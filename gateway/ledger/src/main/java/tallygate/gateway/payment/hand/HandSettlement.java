@@ -178,6 +178,20 @@ final class HandSettlement {
                 .toList()
                 .forEach(HandDraft::detach);
         matches.stream().map(HandPair::movement).distinct().forEach(movement -> apply(movement, matchesOf(movement)));
+        all.stream()
+                .filter(pair ->
+                        answers.to(pair) == Answer.ANOTHER && pair.movement().isTotal() && !isMatched(pair.booking()))
+                .forEach(this::reportIfOverwritten);
+    }
+
+    /** An unchanged shop may store a running total in place of what it has refunded, and so lose what was typed into it. */
+    private void reportIfOverwritten(HandPair pair) {
+        payment.unsentTasksOf(pair.movement()).stream()
+                .filter(task -> task.info().route().forwardsOriginal()
+                        && !task.info().route().isIgnored())
+                .findFirst()
+                .ifPresent(task -> actions.findings.add(
+                        HandFindings.overwritten(pair, task.id().value())));
     }
 
     private void apply(Movement movement, List<HandPair> pairs) {
