@@ -16,7 +16,12 @@ public record IncidentWording(Language language) {
 
     /** For an incident at its worst. More orders may have waited in turn than waited at once. */
     public String pastTitle(Incident worst) {
-        return title(worst, worst.key().kind() == IncidentKind.NOT_DELIVERED ? "counted.at-once" : "counted");
+        return title(
+                worst,
+                List.of(IncidentKind.NOT_DELIVERED, IncidentKind.NEEDS_DECISION)
+                                .contains(worst.key().kind())
+                        ? "counted.at-once"
+                        : "counted");
     }
 
     private String title(Incident incident, String form) {
