@@ -44,7 +44,7 @@
 <td class="right money" data-label="${context.text("ledger.amount")}">${PaymentWording.amounts(context, summary.collected())}</td>
 <td class="right money" data-label="${context.text("order.net")}">${PaymentWording.amounts(context, summary.net())}</td>
 <td data-label="${context.text("ledger.delivery")}">@for(var route : summary.deliveries().entrySet())<div><span class="st ${PaymentWording.sign(route.getValue())}">${context.label("ledger-delivery", route.getValue().code())}</span>@if(!route.getKey().equals(context.onlyRoute())) <bdi class="soft">${context.truncate(route.getKey(), 64)}</bdi>@endif</div>@else<span class="soft">${PaymentWording.withoutDeliveries(context, summary)}</span>@endfor</td>
-<td class="nowrap" data-label="${context.text("common.time")}"><time datetime="${line.time().toString()}">${context.time(line.time())}</time></td></tr>
+<td class="nowrap" data-label="${context.text("common.time")}"><time datetime="${line.paidAt().toString()}">${context.time(line.paidAt())}</time></td></tr>
 @endfor
 </tbody></table></div>
 @endif

@@ -2,9 +2,11 @@ package tallygate.gateway.stepped;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -108,5 +110,19 @@ class StatusFlowTest {
                 .contains("because it was paused")
                 .doesNotContain("slow");
         assertThat(sent("resolved")).hasSize(1);
+    }
+
+    @Test
+    void aRejectedPaymentIsAProblemBeforeItsAlert() throws Exception {
+        gateway.stripe("shop", gateway.payment("GOOD", 100));
+        gateway.webhook(
+                "/callbacks/shop",
+                Map.of("Stripe-Signature", "t=" + gateway.now().getEpochSecond() + ",v1=" + "0".repeat(64)),
+                gateway.payment("A", 4500).getBytes(StandardCharsets.UTF_8));
+        pass(1);
+
+        var status = gateway.command("status");
+        assertThat(status.out()).contains("Rejected payments or refunds are still missing");
+        assertThat(status.exit()).isOne();
     }
 }

@@ -3,6 +3,7 @@ package tallygate.gateway.order;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.EffectKind;
 import tallygate.gateway.task.TaskId;
 
 /**
@@ -20,6 +21,15 @@ public record PaymentLine(
         String order,
         List<PaymentSummary.Movement> movements,
         Optional<TaskId> task) {
+    /** A refund that was booked by hand for a whole day can be dated before its payment. */
+    public Instant paidAt() {
+        return movements.stream()
+                .filter(movement -> movement.kind() == EffectKind.PAID || movement.kind() == EffectKind.CAPTURED)
+                .map(PaymentSummary.Movement::time)
+                .min(Instant::compareTo)
+                .orElse(time);
+    }
+
     public PaymentSummary summary() {
         return PaymentSummary.of(movements);
     }

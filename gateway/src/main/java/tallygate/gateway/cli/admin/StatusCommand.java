@@ -9,19 +9,25 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import tallygate.gateway.alert.AlertKind;
+import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.alert.Incidents;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.BaseCommand;
+import tallygate.gateway.cli.support.Terminal;
 
 /** Answers "is all well?" from the running gateway's routes, incidents and alerts. */
 @Command(name = "status", mixinStandardHelpOptions = true)
 public final class StatusCommand extends BaseCommand implements Callable<Integer> {
+    private static final String DISCREPANCIES = AlertKind.DISCREPANCIES_OPEN.code();
+
     @Mixin
     private AdminApiMixin gateway;
 
@@ -39,7 +45,16 @@ public final class StatusCommand extends BaseCommand implements Callable<Integer
 
     private static JsonNode read(ApiAccess api) throws ApiAccess.Unreachable {
         JsonNode routes = items(api, "lanes");
-        ArrayNode problems = problems(items(api, "incidents"), items(api, "alerts"));
+        JsonNode alerts = items(api, "alerts");
+        ArrayNode problems = problems(items(api, "incidents"), alerts);
+        // These wait for a person before any alert is due.
+        if (!items(api, "discrepancies?status=open&limit=1").isEmpty()
+                && !alerts.findValuesAsText("kind").contains(DISCREPANCIES)) {
+            add(problems, DISCREPANCIES, "warning", message("status.discrepancies"));
+        }
+        if (!items(api, "rejected/payments?limit=1").isEmpty()) {
+            add(problems, "rejected-payments", "warning", message("status.rejected"));
+        }
 
         ObjectNode status = JsonNodeFactory.instance.objectNode().put("well", problems.isEmpty());
         routes.findValuesAsText("node").stream().distinct().sorted().forEach(status.putArray("nodes")::add);
@@ -58,13 +73,21 @@ public final class StatusCommand extends BaseCommand implements Callable<Integer
         Set<String> evidence = new HashSet<>();
         for (JsonNode incident : incidents) {
             if (!incident.hasNonNull("until")) {
-                add(problems, incident, "title");
+                add(
+                        problems,
+                        incident.path("kind").asText(),
+                        incident.path("severity").asText(),
+                        incident.path("title").asText());
                 incident.path("evidence").forEach(alert -> evidence.add(key(alert)));
             }
         }
         for (JsonNode alert : alerts) {
             if (!evidence.contains(key(alert)) && !alert.path("facts").has(Incidents.CAUSE)) {
-                add(problems, alert, "summary");
+                add(
+                        problems,
+                        alert.path("kind").asText(),
+                        alert.path("severity").asText(),
+                        textOf(alert));
             }
         }
         return problems;
@@ -74,12 +97,21 @@ public final class StatusCommand extends BaseCommand implements Callable<Integer
         return alert.path("kind").asText() + " " + alert.path("subject").asText();
     }
 
-    private static void add(ArrayNode problems, JsonNode item, String textField) {
-        problems.addObject()
-                .put("kind", item.path("kind").asText())
-                .put("severity", item.path("severity").asText())
-                .put("since", item.path("since").asText())
-                .put("text", item.path(textField).asText());
+    private static String textOf(JsonNode alert) {
+        Map<String, String> facts = alert.path("facts")
+                .propertyStream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, fact -> fact.getValue().asText()));
+        return new AlertWording(Terminal.language())
+                .describe(
+                        alert.path("kind").asText(),
+                        alert.path("subject").asText(),
+                        alert.path("summary").asText(),
+                        facts);
+    }
+
+    private static void add(ArrayNode problems, String kind, String severity, String text) {
+        problems.addObject().put("kind", kind).put("severity", severity).put("text", text);
     }
 
     private static String describe(JsonNode status) {

@@ -261,7 +261,7 @@ class SagaPagesTest {
         gateway.restart().advance(Duration.ofMinutes(10));
         assertThat(gateway.discrepancyKinds()).doesNotContain(DiscrepancyKind.PAID_BUT_UNDONE);
         assertThat(page("/order?orderId=undone"))
-                .contains("Paid · net USD 50.00 · saga abandoned")
+                .contains("Paid · net USD 50.00 · saga rolled back")
                 .doesNotContain("say good");
     }
 }
