@@ -8,6 +8,7 @@ import tallygate.gateway.mysql.encryption.BatchRequests;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.task.AdminSql;
+import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.task.TaskRows;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
@@ -21,15 +22,21 @@ import tallygate.gateway.task.TaskRow;
 
 /** Finds the events that an operator has ended, although a request that brings them to a shop is forwarded. */
 final class BatchEnds {
-    /** Reads the lane's ended tasks since the batch arrived, which are few, instead of all tasks of those minutes. */
+    /**
+     * Reads each lane's ended tasks since the batch arrived, which are few, instead of all tasks of those minutes. The
+     * route may have had another name, and so another lane, when one of them ended.
+     */
     private static final String UNREPORTED_ENDS = """
-        SELECT t.id FROM async_task t FORCE INDEX (k_due)
-         WHERE t.status = {task.compensated} AND t.lane = (SELECT s.lane FROM async_task s WHERE s.id = ?)
+        SELECT t.id
+          FROM async_task s
+          STRAIGHT_JOIN (SELECT lane AS lane FROM lane UNION SELECT 0 UNION SELECT %d) l
+          STRAIGHT_JOIN async_task t FORCE INDEX (k_due) ON t.status = {task.compensated} AND t.lane = l.lane
+         WHERE s.id = ? AND t.source = s.source
            AND t.next_retry_time >= ? AND t.id BETWEEN ? AND ? AND t.payment_flags & %d = 0 AND LOCATE(?, t.payment_facts) > 0
            AND NOT EXISTS (SELECT 1 FROM discrepancy d FORCE INDEX (k_task)
                             WHERE d.task_id = t.id AND d.kind = ? AND d.status <> {discrepancy.resolved}
                               AND d.reference LIKE CONCAT(t.route, ' batch:%%'))
-        """.formatted(PaymentFlag.IGNORED.bit());
+        """.formatted(LaneIds.OTHER, PaymentFlag.IGNORED.bit());
 
     private BatchEnds() {}
 

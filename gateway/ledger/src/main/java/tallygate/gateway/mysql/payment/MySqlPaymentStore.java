@@ -56,11 +56,12 @@ public final class MySqlPaymentStore implements PaymentStore {
             "INSERT INTO batch_delivery (batch_id, route, task_id) VALUES (?, ?, ?) ON DUPLICATE KEY UPDATE task_id ="
                     + " task_id";
 
-    /** Retention deletes a sender only if it has succeeded. */
+    /** Retention deletes a sender only if it has succeeded. It may have claimed under the route's former name. */
     private static final String BATCH_SENDER = """
         SELECT d.task_id AS id, COALESCE(t.status, {task.success}) AS status
           FROM batch_delivery d LEFT JOIN async_task t ON t.id = d.task_id
-         WHERE d.batch_id = ? AND d.route = ?
+         WHERE d.batch_id = ? AND (d.route = ? OR t.source = (SELECT source FROM async_task WHERE id = ?))
+         ORDER BY d.task_id LIMIT 1
         """;
 
     private final Transactor database;
@@ -280,18 +281,28 @@ public final class MySqlPaymentStore implements PaymentStore {
     @Override
     public BatchSender claimBatch(String batchId, String route, TaskId task) {
         return database.run("claim batch", Transactor.Mode.AUTOCOMMIT, session -> {
+            Optional<BatchSender> earlier = senderOf(session, batchId, route, task);
+            if (earlier.isPresent()) {
+                return earlier.get();
+            }
             session.prepare(CLAIM_BATCH)
                     .addBytes(batchId)
                     .add(route)
                     .add(task.value())
                     .update();
-            return session.prepare(BATCH_SENDER)
-                    .addBytes(batchId)
-                    .add(route)
-                    .first(row -> new BatchSender(new TaskId(row.getLong("id")), TaskStatus.of(row.getInt("status"))))
+            return senderOf(session, batchId, route, task)
                     .orElseThrow(() ->
                             new StoreException(StoreException.Kind.TRANSIENT, "the sender of the batch was deleted"));
         });
+    }
+
+    private static Optional<BatchSender> senderOf(JdbcSession session, String batchId, String route, TaskId task)
+            throws SQLException {
+        return session.prepare(BATCH_SENDER)
+                .addBytes(batchId)
+                .add(route)
+                .add(task.value())
+                .first(row -> new BatchSender(new TaskId(row.getLong("id")), TaskStatus.of(row.getInt("status"))));
     }
 
     @Override
