@@ -148,7 +148,8 @@ public final class ShopComparison {
 
     /**
      * Earlier releases did not record how a task ended, so nothing shows whether a shop had an event whose task has
-     * expired. Such a movement gets a baseline without a report, and is reported once a new correction changes it.
+     * expired. Such a movement gets a baseline without a report, and is reported once a new correction changes it. So
+     * does a movement that they have reported, for they recorded no baseline.
      */
     public static Payment withoutUnknowns(Payment unlogged, Map<TaskId, PaymentTask> tasks) {
         Payment payment = unlogged.withDecisions(tasks);
@@ -168,7 +169,23 @@ public final class ShopComparison {
                 }
             }
         }
-        return payment.with(baselines);
+        Payment known = payment.with(baselines);
+        return known.with(known.carriers().stream()
+                .filter(Payment.Carrier::isLeftToOperator)
+                .map(Payment.Carrier::scope)
+                .distinct()
+                .flatMap(scope -> new ShopComparison(known, scope, tasks).baselinesOfOldReports())
+                .toList());
+    }
+
+    private Stream<Baseline> baselinesOfOldReports() {
+        return movements.stream()
+                .filter(movement -> baselines(movement).isEmpty()
+                        && !entries(movement).isEmpty()
+                        && payment.carrier(scope, entries(movement).getLast().key())
+                                .filter(Payment.Carrier::isLeftToOperator)
+                                .isPresent())
+                .flatMap(movement -> newBaselines(movement, Optional.empty()).stream());
     }
 
     private Stream<Member> members() {
