@@ -62,7 +62,8 @@ public final class BodyBytes {
 
     private boolean grow(int needed) {
         int capacity = Math.min(max, Math.max(FIRST_BYTES, Math.max(needed, 2 * bytes.length)));
-        if (!budget.tryAcquire(capacity - bytes.length, capacity <= SMALL_BYTES ? 2 * budgetMax : budgetMax)) {
+        long limit = capacity <= SMALL_BYTES ? 2 * Math.min(budgetMax, Long.MAX_VALUE / 2) : budgetMax;
+        if (!budget.tryAcquire(capacity - bytes.length, limit)) {
             return false;
         }
         bytes = Arrays.copyOf(bytes, capacity);

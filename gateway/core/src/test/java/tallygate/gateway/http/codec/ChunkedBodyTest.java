@@ -82,12 +82,13 @@ class ChunkedBodyTest {
 
     @Test
     void stopsAllocatingWhenBudgetIsExhausted() {
-        assertThat(budget.tryAcquire(90, 100)).isTrue();
+        // A small body may take the budget to twice its limit.
+        assertThat(budget.tryAcquire(190, 200)).isTrue();
         var body = new FixedBody(decoderAfter("Content-Length: 50"), 50, budget, 100);
         assertThat(body.read(Unpooled.copiedBuffer("x".repeat(50), StandardCharsets.US_ASCII)))
                 .isEqualTo(HttpRejection.BODY_MEMORY);
         body.gathered().release();
-        assertThat(budget.used()).isEqualTo(90);
+        assertThat(budget.used()).isEqualTo(190);
     }
 
     private static RequestDecoder decoderAfter(String framing) {
