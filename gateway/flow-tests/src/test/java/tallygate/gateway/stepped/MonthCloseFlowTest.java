@@ -587,6 +587,27 @@ class MonthCloseFlowTest {
     }
 
     @Test
+    void noPageAsksForTheStatementOfADayBeforeTheOpening() throws Exception {
+        gateway.reload(CONFIG.formatted(", opened: " + first, "recover: never"));
+        String earlier = "/books/shop?from=" + day(-60) + "&through=" + day(-50);
+
+        assertThat(gateway.get(earlier).body())
+                .contains("This period is before the account")
+                .doesNotContain("0 of 11 days", "has been imported", "/close");
+        assertThat(gateway.get("/books").body())
+                .containsPattern(rowOf(day(-1)) + "before the opening")
+                .containsPattern(rowOf(first) + "not reconciled");
+
+        pay("LATE", 900, "eur", -1);
+
+        assertThat(gateway.get("/books").body()).containsPattern(rowOf(day(-1)) + "not reconciled");
+    }
+
+    private static String rowOf(LocalDate day) {
+        return "(?s)day=" + day + "((?!</tr>).)*";
+    }
+
+    @Test
     void alertsUntilThePaymentsOfAnAccountWithoutAutomaticChecksAreReconciled() throws Exception {
         pay("A", 4500, "eur", 0);
         gateway.advance(Duration.ofMinutes(2));

@@ -130,8 +130,12 @@ public final class ReportSheets {
                 report.account().source(),
                 report.period().sentence().in(language),
                 report.account().zoneName()));
-        notes.add(text.get("verdict", report.completeDays(), report.days().size(), report.openDiscrepancies()) + " "
-                + text.get("accepted-count", report.accepted().size()));
+        notes.add(text.get(
+                        report.isBeforeOpening() ? "verdict.before-opening" : "verdict",
+                        report.completeDays(),
+                        report.days().size(),
+                        report.openDiscrepancies())
+                + " " + text.get("accepted-count", report.accepted().size()));
         report.closing()
                 .ifPresent(closing -> notes.add(text.get(
                         report.changes().isEmpty() ? "closed" : "closed-changed",

@@ -69,12 +69,17 @@ public final class ReconciliationPage {
         LocalDate today = context.now().atZone(context.zone()).toLocalDate();
         List<Coverage> coverage = accounts.get();
         List<DiscrepancyStore.Count> counts = discrepancies.counts();
+        var shown = new Period(today.minusDays(DAYS), today.minusDays(1));
+        Map<String, List<LocalDate>> beforeOpening = coverage.stream()
+                .map(Coverage::account)
+                .distinct()
+                .collect(Collectors.toMap(name -> name, name -> daysBeforeOpening(name, shown)));
         Listing days = new Listing(
                         context,
                         daysTitle(context, coverage),
                         "",
                         IntStream.rangeClosed(1, DAYS)
-                                .mapToObj(age -> row(context, today.minusDays(age), coverage.size()))
+                                .mapToObj(age -> row(context, today.minusDays(age), beforeOpening))
                                 .toList())
                 .columns("reconciliation.statement-day", "common.status", "reconciliation.accounts");
         return views.page(
@@ -128,8 +133,8 @@ public final class ReconciliationPage {
                 open > 0 ? "wait" : summary.tone());
     }
 
-    /** A day is complete only if it is for every account, also those without a certificate. */
-    private Row row(PageContext context, LocalDate day, int accountCount) {
+    /** A day is complete only if it is for every account that was open, also those without a certificate. */
+    private Row row(PageContext context, LocalDate day, Map<String, List<LocalDate>> beforeOpening) {
         Map<String, Boolean> certified = statements.certificates(day).stream()
                 .collect(Collectors.toMap(
                         StoredCertificate::source,
@@ -137,9 +142,19 @@ public final class ReconciliationPage {
                         Boolean::logicalAnd));
         long complete =
                 certified.values().stream().filter(isComplete -> isComplete).count();
+        long due = certified.size()
+                + beforeOpening.entrySet().stream()
+                        .filter(account -> !certified.containsKey(account.getKey())
+                                && !account.getValue().contains(day))
+                        .count();
         Cell state = certified.isEmpty()
-                ? Cell.withIcon("idle", context.text("reconciliation.not-reconciled"))
-                : complete >= Math.max(accountCount, certified.size())
+                ? Cell.withIcon(
+                        "idle",
+                        context.text(
+                                due == 0 && !beforeOpening.isEmpty()
+                                        ? "reconciliation.before-opening"
+                                        : "reconciliation.not-reconciled"))
+                : complete == due
                         ? Cell.withIcon("good", context.text("reconciliation.complete"))
                         : Cell.withIcon("warn", context.text("reconciliation.incomplete"));
         return new Row(
@@ -147,13 +162,15 @@ public final class ReconciliationPage {
                 "/statements?day=" + day,
                 Cell.of(day.toString()),
                 state,
-                Cell.of(
-                        certified.isEmpty()
-                                ? "–"
-                                : context.text(
-                                        "reconciliation.complete-label",
-                                        complete,
-                                        Math.max(accountCount, certified.size()))));
+                Cell.of(certified.isEmpty() ? "–" : context.text("reconciliation.complete-label", complete, due)));
+    }
+
+    private List<LocalDate> daysBeforeOpening(String name, Period period) {
+        return accountNamed.apply(name).stream()
+                .flatMap(account -> reports.days(account, period).stream())
+                .filter(PeriodReport.Day::isBeforeOpening)
+                .map(PeriodReport.Day::day)
+                .toList();
     }
 
     private boolean isStillComplete(StoredCertificate certificate) {

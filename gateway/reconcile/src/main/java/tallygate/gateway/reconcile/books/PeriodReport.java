@@ -53,8 +53,15 @@ public record PeriodReport(
     }
 
     public record Day(LocalDate day, DayStatus status, long openDiscrepancies, List<Sentence> reasons) {
-        static Day beforeOpening(LocalDate day) {
-            return new Day(day, DayStatus.COMPLETE, 0, List.of(Sentence.of("day.before-opening")));
+        private static final List<Sentence> BEFORE_OPENING = List.of(Sentence.of("day.before-opening"));
+
+        /** It lets the first period be closed. An earlier period has nothing to close. */
+        static Day beforeOpening(LocalDate day, boolean isInFirstPeriod) {
+            return new Day(day, isInFirstPeriod ? DayStatus.COMPLETE : DayStatus.NO_STATEMENT, 0, BEFORE_OPENING);
+        }
+
+        public boolean isBeforeOpening() {
+            return reasons.equals(BEFORE_OPENING);
         }
     }
 
@@ -105,9 +112,12 @@ public record PeriodReport(
                                                 && finding.currency().equals(one.currency())));
     }
 
+    public boolean isBeforeOpening() {
+        return days.stream().allMatch(Day::isBeforeOpening);
+    }
+
     public boolean hasStatement() {
-        return days.stream()
-                .anyMatch(day -> day.status() != DayStatus.NO_STATEMENT && !day.equals(Day.beforeOpening(day.day())));
+        return days.stream().anyMatch(day -> day.status() != DayStatus.NO_STATEMENT && !day.isBeforeOpening());
     }
 
     /** The known figures that closing keeps, such as {@code EUR settled.fees} and {@code USD ledger.collected}. */

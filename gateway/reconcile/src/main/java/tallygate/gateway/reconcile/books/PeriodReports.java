@@ -237,13 +237,12 @@ public final class PeriodReports {
                 .collect(Collectors.groupingBy(StoredCertificate::day));
         Instant opened = stores.openings()
                 .openedAt(account.source(), account.endpoints().getFirst().routing());
-        Predicate<LocalDate> needsNoStatement = day -> period.contains(account.dayOf(opened))
-                && !account.day(day).to().isAfter(opened)
+        Predicate<LocalDate> needsNoStatement = day -> !account.day(day).to().isAfter(opened)
                 && !open.containsKey(day)
                 && !stores.reports().isBookedSince(account.source(), account.day(day), Instant.EPOCH);
         return period.days().stream()
                 .map(day -> !files.containsKey(day) && needsNoStatement.test(day)
-                        ? PeriodReport.Day.beforeOpening(day)
+                        ? PeriodReport.Day.beforeOpening(day, period.contains(account.dayOf(opened)))
                         : day(
                                 account,
                                 day,
