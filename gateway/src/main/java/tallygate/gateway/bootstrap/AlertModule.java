@@ -148,7 +148,6 @@ final class AlertModule implements AutoCloseable {
                 receivers.put(name, HttpTarget.of(http.url()).authority());
             }
         });
-        alertManager.receivers(receivers);
         Map<String, String> participants = new HashMap<>();
         gateway.sagas()
                 .participants()
@@ -156,7 +155,7 @@ final class AlertModule implements AutoCloseable {
                         .url()
                         .ifPresent(
                                 url -> participants.put(name, HttpTarget.of(url).authority())));
-        alertManager.participants(participants);
+        alertManager.hosts(receivers, participants);
         refusedTypes.events(events);
         alertManager.replace(
                 AlertKind.JAR_CONFLICT,

@@ -25,6 +25,7 @@ import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertManager;
 import tallygate.gateway.alert.AlertMessage;
 import tallygate.gateway.alert.LoggedAlerts;
+import tallygate.gateway.alert.SentAlerts;
 import tallygate.gateway.alert.TrackedIncident;
 import tallygate.gateway.mysql.core.CoreStores;
 import tallygate.gateway.mysql.jdbc.Params;
@@ -64,7 +65,7 @@ class AlertLedgerTest {
             alerts.channels(
                     List.of(new Recorded(Alert.Severity.NOTICE, "ops")),
                     new AlertIntervals(Duration.ZERO, Duration.ofHours(4), 60, 20));
-            alerts.receivers(Map.of("orders", "shop:443", "refunds", "shop:443"));
+            alerts.hosts(Map.of("orders", "shop:443", "refunds", "shop:443"), Map.of());
             alerts.share(stores.alertLedger(incarnation));
         }
     }
@@ -115,8 +116,8 @@ class AlertLedgerTest {
     private List<String> told() {
         return sent.stream()
                 .flatMap(message -> Stream.concat(
-                        message.raised().stream().map(Alert::subject),
-                        message.resolved().stream().map(alert -> "resolved " + alert.subject())))
+                        SentAlerts.raised(message).stream().map(Alert::subject),
+                        SentAlerts.resolved(message).stream().map(alert -> "resolved " + alert.subject())))
                 .toList();
     }
 
@@ -130,7 +131,7 @@ class AlertLedgerTest {
         two.alerts.raise(backlog("crm"));
         two.alerts.raise(backlog("mails"));
         pass(1, one, two);
-        assertThat(sent).flatMap(AlertMessage::raised).containsExactly(backlog("crm"), backlog("mails"));
+        assertThat(sent).flatMap(SentAlerts::raised).containsExactly(backlog("crm"), backlog("mails"));
 
         one.alerts.resolve("backlog-age", "crm");
         pass(10, one, two);
@@ -228,7 +229,9 @@ class AlertLedgerTest {
         two.alerts.forCause("2026-05-02").resolve(AlertKind.DISCREPANCIES_CAPPED, "shop");
         clock.pass(Duration.ofHours(3));
         pass(6, two);
-        assertThat(sent).singleElement().matches(message -> message.raised().size() == 2);
+        assertThat(sent)
+                .singleElement()
+                .matches(message -> SentAlerts.raised(message).size() == 2);
         assertThat(two.stores.openAlerts())
                 .extracting(aged -> aged.alert().facts())
                 .containsExactly(day, day);
@@ -236,7 +239,7 @@ class AlertLedgerTest {
         two.alerts.forCause("2026-05-01").resolve(AlertKind.DISCREPANCIES_CAPPED, "shop");
         two.alerts.resolve(AlertKind.STATEMENT_TEST_ROWS, "shop");
         pass(6, two);
-        assertThat(sent).flatMap(AlertMessage::resolved).hasSize(2);
+        assertThat(sent).flatMap(SentAlerts::resolved).hasSize(2);
         assertThat(two.stores.openAlerts()).isEmpty();
     }
 
@@ -248,7 +251,7 @@ class AlertLedgerTest {
         pass(1, one, two);
 
         assertThat(sent)
-                .flatMap(AlertMessage::raised)
+                .flatMap(SentAlerts::raised)
                 .extracting(alert -> alert.severity() + " " + alert.summary())
                 .containsExactly("WARNING Rejects.", "CRITICAL Rejects.");
         assertThat(one.stores.openAlerts())
@@ -384,8 +387,9 @@ class AlertLedgerTest {
 
             assertThat(sent)
                     .as(kind.code())
-                    .map(message ->
-                            message.raised().stream().map(Alert::summary).toList())
+                    .map(message -> SentAlerts.raised(message).stream()
+                            .map(Alert::summary)
+                            .toList())
                     .containsExactly(List.of("Bad."), List.of("Worse."), List.of());
         }
     }
@@ -427,7 +431,7 @@ class AlertLedgerTest {
 
     private List<String> senders() {
         return sent.stream()
-                .flatMap(message -> message.raised().stream())
+                .flatMap(message -> SentAlerts.raised(message).stream())
                 .map(alert -> alert.facts().get("node") + alert.facts().getOrDefault("reason", ""))
                 .toList();
     }

@@ -51,14 +51,9 @@ public record Alert(String kind, String subject, Severity severity, String summa
         this(kind.code(), subject, severity, summary, facts);
     }
 
-    /** The facts sorted by name. */
-    public Map<String, String> orderedFacts() {
-        return new TreeMap<>(facts);
-    }
-
     /** The facts for programs, sorted by name. */
     public Map<String, String> publicFacts() {
-        Map<String, String> shown = orderedFacts();
+        Map<String, String> shown = new TreeMap<>(facts);
         shown.keySet().removeIf(name -> AlertWording.isText(name) || name.equals(Incidents.POSSIBLE_CAUSE));
         return shown;
     }

@@ -8,21 +8,13 @@ import java.util.TreeMap;
 
 /** Keeps an alert open while any of its causes lasts, and shows the most severe. Thread-safe. */
 final class AlertCauses {
-    private final Alerts alerts;
-    private final Listener listener;
+    private final AlertManager alerts;
 
     /** By the alert's key, what each cause has raised. */
     private final Map<String, Map<String, Alert>> open = new HashMap<>();
 
-    /** Hears of every resolution, since it may concern an alert that a stopped node raised. */
-    @FunctionalInterface
-    interface Listener {
-        void resolved(String kind, String subject, String cause);
-    }
-
-    AlertCauses(Alerts alerts, Listener listener) {
+    AlertCauses(AlertManager alerts) {
         this.alerts = alerts;
-        this.listener = listener;
     }
 
     /** See {@link Alerts#forCause}. */
@@ -35,7 +27,8 @@ final class AlertCauses {
 
             @Override
             public void resolve(String kind, String subject) {
-                listener.resolved(kind, subject, cause);
+                // The resolution may also concern an alert that a stopped node raised.
+                alerts.recordResolution(kind, subject, cause);
                 remove(cause, kind, subject);
             }
         };

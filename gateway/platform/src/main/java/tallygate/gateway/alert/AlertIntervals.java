@@ -14,10 +14,4 @@ public record AlertIntervals(Duration gather, Duration remind, int messagesPerHo
     /** 15 s, 4 h, 60, 20. */
     public static final AlertIntervals STANDARD =
             new AlertIntervals(Duration.ofSeconds(15), Duration.ofHours(4), 60, 20);
-
-    public AlertIntervals {
-        if (messagesPerHour < 1 || alertsPerMessage < 1 || gather.isNegative() || !remind.isPositive()) {
-            throw new IllegalArgumentException("the alert rate limit must allow at least one message per hour");
-        }
-    }
 }

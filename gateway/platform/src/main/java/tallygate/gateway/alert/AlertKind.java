@@ -1,6 +1,7 @@
 package tallygate.gateway.alert;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -154,13 +155,8 @@ public enum AlertKind {
 
     /** A delay, a recovery, a stale job or a misread clock, which an outage in front of it leaves behind. */
     boolean followsOutage() {
-        return this == BACKLOG_AGE
-                || this == WORK_DELAY
-                || this == GAP_FOUND
-                || this == NO_TRAFFIC
-                || this == JOB_STALE
-                || this == CLOCK_SKEW
-                || this == CLOCK_STOPS_WORK;
+        return List.of(BACKLOG_AGE, WORK_DELAY, GAP_FOUND, NO_TRAFFIC, JOB_STALE, CLOCK_SKEW, CLOCK_STOPS_WORK)
+                .contains(this);
     }
 
     /** Its subject is a route whose deliveries are kept waiting. */

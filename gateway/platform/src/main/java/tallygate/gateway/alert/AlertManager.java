@@ -38,13 +38,15 @@ public final class AlertManager implements Alerts {
     private static final Duration ROUND_MAX = Duration.ofMinutes(2);
 
     private static final String FIRST_ORDER = "first_order";
+    private static final List<String> COUNTED_APART = List.of(
+            AlertWording.WAITING, AlertWording.ORDERS, AlertWording.NEWEST_ORDER, AlertWording.SUCCEEDING, "refused");
 
     private final Alerts log;
     private final InstantSource clock;
     private final LongSupplier nanos;
     private final MeterRegistry meters;
     private final Map<String, ActiveAlert> open = new LinkedHashMap<>();
-    private final AlertCauses causes = new AlertCauses(this, this::recordResolution);
+    private final AlertCauses causes = new AlertCauses(this);
     private final Map<String, Alert> endings = new ConcurrentHashMap<>();
     private final Incidents incidents = new Incidents();
     private final AtomicReference<@Nullable List<ChannelNotifier>> nextNotifiers = new AtomicReference<>();
@@ -89,14 +91,10 @@ public final class AlertManager implements Alerts {
         shared = Optional.of(new ClusterAlertCoordinator(ledger, nanos, incidents));
     }
 
-    /** Sets the host of each route's receiver, which alerts about the route then name. */
-    public void receivers(Map<String, String> byRoute) {
+    /** Sets the hosts of routes' receivers, which their alerts then name, and of saga participants. */
+    public void hosts(Map<String, String> byRoute, Map<String, String> byParticipant) {
         receivers = Map.copyOf(byRoute);
-    }
-
-    /** Sets the host of each saga participant that has one. */
-    public void participants(Map<String, String> byName) {
-        participants = Map.copyOf(byName);
+        participants = Map.copyOf(byParticipant);
     }
 
     /** The route, and the others that deliver to its host. */
@@ -147,12 +145,7 @@ public final class AlertManager implements Alerts {
     /** Keeps the undelivered money, the start of the fault, and the order that failed first, since the alert moves on to the latest. */
     private static Alert withFactsOf(Alert before, Alert alert) {
         Map<String, String> facts = new HashMap<>(alert.facts());
-        for (String name : List.of(
-                AlertWording.WAITING,
-                AlertWording.ORDERS,
-                AlertWording.NEWEST_ORDER,
-                AlertWording.SUCCEEDING,
-                "refused")) {
+        for (String name : COUNTED_APART) {
             Optional.ofNullable(before.facts().get(name)).ifPresent(value -> facts.putIfAbsent(name, value));
         }
         Optional.ofNullable(before.facts().get(AlertWording.BEGAN)).ifPresent(at -> facts.put(AlertWording.BEGAN, at));
@@ -179,7 +172,7 @@ public final class AlertManager implements Alerts {
         endings.put(ending.key(), ending.withFact(AlertWording.UNREPAIRED, "true"));
     }
 
-    private void recordResolution(String kind, String subject, String cause) {
+    void recordResolution(String kind, String subject, String cause) {
         shared.ifPresent(coordinator -> coordinator.resolved(kind, subject, cause));
     }
 

@@ -40,15 +40,6 @@ public record AlertMessage(UUID id, List<Incident> incidents, List<Ending> endin
                 omitted);
     }
 
-    /** The leading alert of each incident. */
-    public List<Alert> raised() {
-        return incidents.stream().map(Incident::lead).toList();
-    }
-
-    public List<Alert> resolved() {
-        return endings.stream().flatMap(ending -> ending.resolved().stream()).toList();
-    }
-
     /** The highest severity raised; NOTICE if the message only resolves alerts. */
     public Alert.Severity severity() {
         return incidents.stream().map(Incident::severity).max(Enum::compareTo).orElse(Alert.Severity.NOTICE);

@@ -125,19 +125,11 @@ public final class AlertRules {
             }
             update(
                     percent > limits.failedPercent() && failed >= FAILED_MIN,
-                    new Alert(
+                    AlertWording.alert(
                             AlertKind.FAILED_TASK_RATIO,
                             route,
                             Severity.CRITICAL,
-                            String.format(
-                                    Locale.ROOT,
-                                    "%.0f of %.0f tasks finished in the last ten minutes failed (%.1f %%, limit %d"
-                                            + " %%). Check the receiver's responses.",
-                                    failed,
-                                    ended,
-                                    percent,
-                                    limits.failedPercent()),
-                            Map.of("route", route, "failed", "%.0f / %.0f".formatted(failed, ended))));
+                            Map.of("route", route, "failed", decimal(failed, 0) + " / " + decimal(ended, 0))));
         });
     }
 
@@ -155,26 +147,12 @@ public final class AlertRules {
             double mean = count == 0 ? 0 : seconds / count;
             // In a quiet shop, the events of one checkout during a deploy make the whole mean.
             double limit = limits.delay().toMillis() / 1000.0 * (count < FEW_DELIVERIES ? 2 : 1);
+            var facts = Map.of("route", route, "delay_seconds", decimal(mean, 1));
+            Alert alert = AlertWording.alert(AlertKind.WORK_DELAY, route, Severity.WARNING, facts);
             // What has waited out a pause, and then takes a moment to be delivered, says nothing about the receiver.
             update(
                     count > 1 && mean > limit && !wasPausedWithin(route, WINDOW.plus(limits.backlogAge())),
-                    Incidents.explainedBy(
-                            AlertKind.NODE_DOWN,
-                            new Alert(
-                                    AlertKind.WORK_DELAY,
-                                    route,
-                                    Severity.WARNING,
-                                    String.format(
-                                            Locale.ROOT,
-                                            "Mean delivery latency was %.1f s over the last ten minutes (limit %d s)."
-                                                    + " The receiver is slow or the backlog is growing.",
-                                            mean,
-                                            limits.delay().toSeconds()),
-                                    Map.of(
-                                            "route",
-                                            route,
-                                            "delay_seconds",
-                                            String.format(Locale.ROOT, "%.1f", mean)))));
+                    Incidents.explainedBy(AlertKind.NODE_DOWN, alert));
         }
         return totalCount == 0
                 ? Optional.empty()
@@ -186,23 +164,12 @@ public final class AlertRules {
         for (Gauge gauge : meters.find("tallygate.queue.oldest").gauges()) {
             String route = String.valueOf(gauge.getId().getTag("route"));
             if (seen.add(route)) {
+                String reason = wasPausedWithin(route, limits.backlogAge()) ? "paused" : "";
+                var facts = Map.of(
+                        "route", route, "waiting_seconds", decimal(gauge.value(), 0), AlertWording.REASON, reason);
                 update(
                         gauge.value() > limits.backlogAge().toMillis() / 1000.0,
-                        new Alert(
-                                AlertKind.BACKLOG_AGE,
-                                route,
-                                Severity.CRITICAL,
-                                "A due task has waited %.0f s (limit %d s). The receiver is slow, or no node serves this route."
-                                        .formatted(
-                                                gauge.value(),
-                                                limits.backlogAge().toSeconds()),
-                                Map.of(
-                                        "route",
-                                        route,
-                                        "waiting_seconds",
-                                        "%.0f".formatted(gauge.value()),
-                                        AlertWording.REASON,
-                                        wasPausedWithin(route, limits.backlogAge()) ? "paused" : "")));
+                        AlertWording.alert(AlertKind.BACKLOG_AGE, route, Severity.CRITICAL, facts));
             }
         }
         // The gauge of a route that is no longer configured goes with its last task.
@@ -231,29 +198,20 @@ public final class AlertRules {
         increases(meters.find(name), label, now)
                 .forEach((subject, count) -> update(
                         count > 0,
-                        new Alert(
-                                kind,
-                                subject,
-                                Severity.WARNING,
-                                "Occurrences in the last ten minutes: %.0f. Investigate each one.".formatted(count),
-                                Map.of("occurrences", "%.0f".formatted(count)))));
+                        AlertWording.alert(kind, subject, Severity.WARNING, Map.of("occurrences", decimal(count, 0)))));
     }
 
     private void skew() {
         for (Gauge gauge : meters.find("tallygate.clock.skew.seconds").gauges()) {
+            var facts = Map.of("skew_seconds", decimal(gauge.value(), 1));
             update(
                     Math.abs(gauge.value()) > SKEW_SECONDS_MAX,
-                    new Alert(
-                            AlertKind.CLOCK_SKEW,
-                            node,
-                            Severity.WARNING,
-                            String.format(
-                                    Locale.ROOT,
-                                    "This node's clock differs from the database's by %.1f s, which affects signature"
-                                            + " timestamp checks. Check NTP.",
-                                    gauge.value()),
-                            Map.of("skew_seconds", String.format(Locale.ROOT, "%.1f", gauge.value()))));
+                    AlertWording.alert(AlertKind.CLOCK_SKEW, node, Severity.WARNING, facts));
         }
+    }
+
+    private static String decimal(double value, int digits) {
+        return String.format(Locale.ROOT, "%." + digits + "f", value);
     }
 
     private void update(boolean isActive, Alert alert) {

@@ -26,7 +26,6 @@ import tallygate.config.text.Messages;
  */
 public record AlertText(String node, Optional<URI> console, Language language, ZoneId zone) {
     private static final int FACT_CHARS_MAX = 300;
-
     private static final int PROBLEMS_IN_TITLE = 3;
     private static final int EVIDENCE_NAMED = 6;
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT);

@@ -86,6 +86,9 @@ public record AlertWording(Language language) {
     /** Facts that programs get as ISO 8601 durations. */
     private static final Set<String> DURATIONS = Set.of("due_for", "p99", "ceiling");
 
+    private static final Set<String> UNLISTED = Set.of(
+            WAITING, RECEIVER, SETTING, MOVES_MONEY, UNREPAIRED, BEGAN, NEWEST_ORDER, Incidents.POSSIBLE_CAUSE, ORDERS);
+
     /** Facts that quote a stored error. */
     private static final Set<String> OUTCOMES = Set.of("error", "why");
 
@@ -188,17 +191,7 @@ public record AlertWording(Language language) {
                 .entrySet().stream()
                         .filter(fact -> !fact.getValue().isEmpty()
                                 && !isText(fact.getKey())
-                                && !List.of(
-                                                WAITING,
-                                                RECEIVER,
-                                                SETTING,
-                                                MOVES_MONEY,
-                                                UNREPAIRED,
-                                                BEGAN,
-                                                NEWEST_ORDER,
-                                                Incidents.POSSIBLE_CAUSE,
-                                                ORDERS)
-                                        .contains(fact.getKey()))
+                                && !UNLISTED.contains(fact.getKey()))
                         .map(fact -> orPlain(fact.getKey(), () -> fact(fact.getKey(), facts), fact.toString()))
                         .toList();
     }

@@ -249,14 +249,9 @@ final class ChannelNotifier {
      */
     void reportTo(Alerts alerts, List<TrackedIncident> all) {
         if (failures >= FAILURES_TO_ALERT) {
-            alerts.raise(new Alert(
-                            AlertKind.ALERTS_NOT_DELIVERED,
-                            channel.name(),
-                            Alert.Severity.WARNING,
-                            "An alert channel takes no messages. Check its URL, its secret and the bot's security"
-                                    + " settings. The messages are retried.",
-                            Map.of())
-                    .withError(lastError));
+            alerts.raise(
+                    AlertWording.alert(AlertKind.ALERTS_NOT_DELIVERED, channel.name(), Alert.Severity.WARNING, Map.of())
+                            .withError(lastError));
         } else if (failures == 0 && (hasDelivered || hasGotOwnFailure(all))) {
             hasDelivered = false;
             alerts.resolve(AlertKind.ALERTS_NOT_DELIVERED, channel.name());

@@ -90,11 +90,6 @@ public enum ChatKind {
             String more = "timestamp=" + time + "&sign=" + URLEncoder.encode(sign, StandardCharsets.UTF_8);
             return URI.create(webhook + (webhook.getRawQuery() == null ? "?" : "&") + more);
         }
-
-        @Override
-        boolean isAccepted(int status, byte[] response) {
-            return isZero(status, response, "errcode");
-        }
     },
     FEISHU {
         @Override
@@ -147,11 +142,6 @@ public enum ChatKind {
             body.putObject("markdown").put("content", text);
             return body;
         }
-
-        @Override
-        boolean isAccepted(int status, byte[] response) {
-            return isZero(status, response, "errcode");
-        }
     };
 
     private static final Pattern MARKUP = Pattern.compile("[<>\\[\\]*`~@]|^#|(?<!\\p{Alnum})_|_(?!\\p{Alnum})");
@@ -165,7 +155,9 @@ public enum ChatKind {
     /** Changes a body so that it notifies these people, of whom there is at least one. */
     abstract void addMentions(ObjectNode body, List<Mention> mentions);
 
-    abstract boolean isAccepted(int status, byte[] response);
+    boolean isAccepted(int status, byte[] response) {
+        return isZero(status, response, "errcode");
+    }
 
     URI url(URI webhook, String secret, Instant now) {
         return webhook;

@@ -20,7 +20,6 @@ import tallygate.signature.Header;
 
 /** Posts alerts to a chat bot or a JSON webhook. */
 public final class HttpAlertChannel implements AlertChannel {
-
     private static final int EVIDENCE_MAX = 20;
 
     private final Settings settings;
@@ -35,9 +34,6 @@ public final class HttpAlertChannel implements AlertChannel {
      * @param mentions whom a critical chat message mentions
      */
     public record Settings(String name, Alert.Severity minSeverity, URI url, String secret, List<Mention> mentions) {
-        public Settings(String name, Alert.Severity minSeverity, URI url, String secret) {
-            this(name, minSeverity, url, secret, List.of());
-        }
 
         @Override
         public String toString() {

@@ -122,7 +122,6 @@ public final class Incidents {
         open().forEach(this::joinIfMigrated);
 
         for (TrackedIncident incident : all) {
-
             if (incident.announcedAt == null
                     && (incident.isReopened
                             || incident.members.stream()

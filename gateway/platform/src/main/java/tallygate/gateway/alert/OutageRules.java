@@ -96,12 +96,7 @@ public final class OutageRules {
                 .map(gauge -> tag(gauge, "name"))
                 .sorted()
                 .toList()) {
-            var alert = new Alert(
-                    AlertKind.JOB_STALE,
-                    job,
-                    Alert.Severity.WARNING,
-                    "A background job keeps failing or hangs. The node's log has the error.",
-                    Map.of("node", node));
+            Alert alert = AlertWording.alert(AlertKind.JOB_STALE, job, Alert.Severity.WARNING, Map.of("node", node));
             Optional<Sentence> error = jobError.apply(job);
             if (error.isPresent()) {
                 alert = alert.withError(error.get()).withFact(AlertWording.REASON, "database");
@@ -128,14 +123,10 @@ public final class OutageRules {
         boolean isFailing = intake.update((long) shed, acknowledged, isDatabaseDown, now);
         // A success clears the error, although the fault may go on.
         intakeError = storeError.get().orElse(intake.refused() == 0 ? NO_RESPONSE : intakeError);
-        alerts.addFacts(AlertKind.DATABASE_DOWN, _ -> Map.of("refused", Long.toString(intake.refused())));
+        var facts = Map.of("refused", Long.toString(intake.refused()));
+        alerts.addFacts(AlertKind.DATABASE_DOWN, _ -> facts);
         if (isFailing) {
-            alerts.raise(new Alert(
-                            AlertKind.CALLBACKS_NOT_STORED,
-                            node,
-                            Alert.Severity.CRITICAL,
-                            "Callbacks keep getting 503 because they cannot be stored, although the database responds.",
-                            Map.of("refused", Long.toString(intake.refused())))
+            alerts.raise(AlertWording.alert(AlertKind.CALLBACKS_NOT_STORED, node, Alert.Severity.CRITICAL, facts)
                     .withError(intakeError));
         } else if (acknowledged > 0) {
             alerts.resolve(AlertKind.CALLBACKS_NOT_STORED, node);
@@ -170,11 +161,10 @@ public final class OutageRules {
                 AlertKind.CONSUMERS_GONE,
                 unreadQueues.entrySet().stream()
                         .filter(queue -> now - queue.getValue().sinceNanos() >= CONSUMER_GRACE.toNanos())
-                        .map(queue -> new Alert(
+                        .map(queue -> AlertWording.alert(
                                 AlertKind.CONSUMERS_GONE,
                                 queue.getKey(),
                                 Alert.Severity.CRITICAL,
-                                "For over a minute the route's queue has had no consumer or has not shrunk.",
                                 Map.of("route", queue.getKey(), "messages", Long.toString((long)
                                         queue.getValue().depth()))))
                         .toList());

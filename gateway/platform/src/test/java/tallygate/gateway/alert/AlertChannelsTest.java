@@ -101,7 +101,7 @@ class AlertChannelsTest {
     private AlertChannel channel(Optional<ChatKind> kind, String secret, InstantSource clock) {
         URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/robot?access_token=t0k");
         return new HttpAlertChannel(
-                new HttpAlertChannel.Settings("ops", Alert.Severity.NOTICE, url, secret),
+                new HttpAlertChannel.Settings("ops", Alert.Severity.NOTICE, url, secret, List.of()),
                 kind,
                 new AlertText(
                         "node-1", Optional.of(URI.create("https://console.shop")), Language.ENGLISH, ZoneOffset.UTC),

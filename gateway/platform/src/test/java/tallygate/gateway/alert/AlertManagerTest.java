@@ -73,7 +73,7 @@ class AlertManagerTest {
         assertThat(channel.messages).isEmpty();
         pass(Duration.ofSeconds(10));
         assertThat(channel.messages).hasSize(1);
-        assertThat(channel.messages.getFirst().raised())
+        assertThat(SentAlerts.raised(channel.messages.getFirst()))
                 .extracting(Alert::subject)
                 .containsExactly("b", "a");
         assertThat(channel.messages.getFirst().severity()).isEqualTo(Alert.Severity.CRITICAL);
@@ -102,10 +102,10 @@ class AlertManagerTest {
         pass(Duration.ofSeconds(1));
         pass(Duration.ofMinutes(5));
         assertThat(channel.messages).hasSize(2);
-        assertThat(channel.messages.getLast().resolved())
+        assertThat(SentAlerts.resolved(channel.messages.getLast()))
                 .extracting(Alert::subject)
                 .containsExactly("a");
-        assertThat(channel.messages.getLast().raised()).isEmpty();
+        assertThat(SentAlerts.raised(channel.messages.getLast())).isEmpty();
     }
 
     @Test
@@ -131,7 +131,7 @@ class AlertManagerTest {
             alertManager.raise(alert("s" + i, Alert.Severity.WARNING));
         }
         pass(Duration.ofSeconds(15));
-        assertThat(channel.messages.getFirst().raised()).hasSize(2);
+        assertThat(SentAlerts.raised(channel.messages.getFirst())).hasSize(2);
         assertThat(channel.messages.getFirst().omitted()).isEqualTo(48);
     }
 
@@ -168,7 +168,8 @@ class AlertManagerTest {
                 new Alert(AlertKind.DATABASE_DOWN.code(), "database", Alert.Severity.CRITICAL, "Down.", Map.of()));
         pass(Duration.ofSeconds(15));
 
-        assertThat(channel.messages.getFirst().raised().getFirst().kind()).isEqualTo(AlertKind.DATABASE_DOWN.code());
+        assertThat(SentAlerts.raised(channel.messages.getFirst()).getFirst().kind())
+                .isEqualTo(AlertKind.DATABASE_DOWN.code());
     }
 
     @Test

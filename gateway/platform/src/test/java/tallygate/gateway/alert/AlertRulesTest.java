@@ -48,7 +48,7 @@ class AlertRulesTest {
         assertThat(alertManager.open()).singleElement().satisfies(alert -> {
             assertThat(alert.kind()).isEqualTo("failed-task-ratio");
             assertThat(alert.subject()).isEqualTo("orders");
-            assertThat(alert.summary()).contains("4 of 304", "1.3 %");
+            assertThat(alert.facts()).containsEntry("failed", "4 / 304");
         });
         for (int i = 0; i < 42; i++) {
             pass(Duration.ofSeconds(15));
@@ -91,7 +91,7 @@ class AlertRulesTest {
         pass(Duration.ofSeconds(15));
         assertThat(alertManager.open())
                 .singleElement()
-                .satisfies(alert -> assertThat(alert.summary()).contains("50.0 s"));
+                .satisfies(alert -> assertThat(alert.facts()).containsEntry("delay_seconds", "50.0"));
     }
 
     @Test

@@ -43,7 +43,9 @@ class IncidentsTest {
     @BeforeEach
     void oneChannel() {
         channel(Severity.NOTICE);
-        alerts.receivers(Map.of("a", "shop:443", "b", "shop:443", "c", "crm:443"));
+        alerts.hosts(
+                Map.of("a", "shop:443", "b", "shop:443", "c", "crm:443"),
+                Map.of("ship", "shop:443", "stock", "depot:443"));
     }
 
     private void channel(Severity minSeverity) {
@@ -101,9 +103,9 @@ class IncidentsTest {
     private List<String> told() {
         return messages.stream()
                 .map(message -> Stream.concat(
-                                message.raised().stream()
+                                SentAlerts.raised(message).stream()
                                         .map(alert -> AlertText.word(alert.severity()) + " " + alert.kind()),
-                                message.resolved().stream().map(alert -> "resolved " + alert.kind()))
+                                SentAlerts.resolved(message).stream().map(alert -> "resolved " + alert.kind()))
                         .collect(Collectors.joining(", ")))
                 .toList();
     }
@@ -276,7 +278,6 @@ class IncidentsTest {
 
     @Test
     void aShopThatIsAlsoAParticipantHasOneIncidentAndOnlyItsOwnSagas() throws Exception {
-        alerts.participants(Map.of("ship", "shop:443", "stock", "depot:443"));
         raise(AlertKind.PARTICIPANT_FAILING, "ship", CRITICAL, "sagas", "3");
         raise(AlertKind.PARTICIPANT_FAILING, "stock", CRITICAL, "sagas", "1");
         for (String participant : List.of("ship", "stock")) {
@@ -313,7 +314,7 @@ class IncidentsTest {
         }
 
         assertThat(messages)
-                .extracting(message -> message.raised().getFirst().fact("error"))
+                .extracting(message -> SentAlerts.raised(message).getFirst().fact("error"))
                 .containsExactly("no connection", "HTTP 404");
     }
 
@@ -342,7 +343,7 @@ class IncidentsTest {
         raise(AlertKind.LANE_PAUSED, "b", CRITICAL, "error", "HTTP 400");
         pass(ofMinutes(30));
 
-        assertThat(messages).flatMap(AlertMessage::raised).map(Alert::subject).containsExactly("a", "b");
+        assertThat(messages).flatMap(SentAlerts::raised).map(Alert::subject).containsExactly("a", "b");
     }
 
     @ParameterizedTest
@@ -422,7 +423,7 @@ class IncidentsTest {
                         "no-traffic")
                 .contains(kind.code());
         assertThat(messages)
-                .flatMap(AlertMessage::raised)
+                .flatMap(SentAlerts::raised)
                 .map(Alert::kind)
                 .isEqualTo(isEvidence ? List.of("database-down") : List.of("database-down", kind.code()));
         assertThat(alerts.hasSentAll()).isTrue();
@@ -430,7 +431,7 @@ class IncidentsTest {
         pass(ofMinutes(16));
         assertThat(messages)
                 .as("once it has outlasted the fault")
-                .flatMap(AlertMessage::raised)
+                .flatMap(SentAlerts::raised)
                 .map(Alert::kind)
                 .containsExactly("database-down", kind.code());
     }

@@ -198,7 +198,7 @@ public final class MySqlAlertLedger implements AlertLedger {
                     incarnation,
                     alert.severity().name(),
                     TextColumns.truncate(alert.summary(), SUMMARY_MAX),
-                    text(alert.orderedFacts()),
+                    text(new TreeMap<>(alert.facts())),
                     aged.age().toNanos() / 1_000,
                     round);
         }
