@@ -18,7 +18,6 @@ import tallygate.config.key.Section;
  */
 public record BreakerConfig(
         int calls, int percent, Duration window, Duration open, Duration openMax, int probes, Duration deadline) {
-
     private static final Key<Integer> CALLS =
             Key.of("breaker.calls", Kinds.integer(0, 10_000)).or("40");
     private static final Key<Integer> PERCENT =

@@ -1,10 +1,10 @@
 package tallygate.gateway.node;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -68,9 +68,7 @@ public final class CrashMonitor implements AutoCloseable {
         if (updates++ == 0 || now - reportedNanos > LATE.toNanos()) {
             steadySinceNanos = now;
         }
-
         reportedNanos = now;
-
         if (hasOthers || updates <= UPDATES_AFTER_START || updates % UPDATES_PER_SEARCH == 0) {
             findBadNodes(now - steadySinceNanos >= SILENT.toNanos());
         }
@@ -83,27 +81,25 @@ public final class CrashMonitor implements AutoCloseable {
                 .collect(Collectors.toSet());
         List<RunStore.Run> runs = store.runs();
         hasOthers = runs.stream().filter(other -> !other.isStopped()).count() > 1;
-        Map<String, Alert> byHost = new TreeMap<>();
-        for (RunStore.Run other : runs) {
-            List<RunStore.Run> crashes = crashesOn(other.host(), runs);
+        List<Alert> found = new ArrayList<>();
+        runs.stream().collect(Collectors.groupingBy(RunStore.Run::host)).forEach((name, own) -> {
+            List<RunStore.Run> crashes = crashesAmong(own);
             if (crashes.size() >= CRASHES_MIN
                     && crashes.stream().anyMatch(crash -> crash.seenAgo().compareTo(STABLE) < 0)) {
-                byHost.put(other.host(), alert(other, "crashes", Integer.toString(crashes.size())));
-            } else if ((isSteady || known.contains(other.host())) && isMissed(other, runs)) {
-                byHost.put(other.host(), alert(other, AlertWording.REASON, "silent"));
+                found.add(alert(name, "crashes", Integer.toString(crashes.size())));
+            } else if ((isSteady || known.contains(name)) && own.stream().anyMatch(one -> isMissed(one, runs))) {
+                found.add(alert(name, AlertWording.REASON, "silent"));
             }
-        }
-        alerts.replace(AlertKind.NODE_DOWN, List.copyOf(byHost.values()));
+        });
+        alerts.replace(AlertKind.NODE_DOWN, found);
     }
 
-    private static Alert alert(RunStore.Run run, String fact, String value) {
-        return AlertWording.alert(AlertKind.NODE_DOWN, run.host(), Alert.Severity.WARNING, Map.of(fact, value));
+    private static Alert alert(String host, String fact, String value) {
+        return AlertWording.alert(AlertKind.NODE_DOWN, host, Alert.Severity.WARNING, Map.of(fact, value));
     }
 
     /** The host's recent processes that another has replaced without a clean stop. */
-    private static List<RunStore.Run> crashesOn(String host, List<RunStore.Run> runs) {
-        List<RunStore.Run> own =
-                runs.stream().filter(run -> run.host().equals(host)).toList();
+    private static List<RunStore.Run> crashesAmong(List<RunStore.Run> own) {
         return own.stream()
                 .filter(run -> isSilent(run, LATE, COUNTED))
                 .filter(run -> own.stream()

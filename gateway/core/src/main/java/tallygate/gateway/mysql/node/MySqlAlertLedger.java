@@ -184,7 +184,6 @@ public final class MySqlAlertLedger implements AlertLedger {
     private ClusterState exchange(
             JdbcSession session, List<Aged> own, List<Alert> endedOrphans, Predicate<Alert> isSent)
             throws SQLException {
-
         record Notifier(long owner, Instant now, boolean hasIncidents) {}
         Notifier notifier = session.prepare(NOTIFIER, Incidents.REMEMBERED.toSeconds())
                 .one(row -> new Notifier(row.getLong("owner"), row.instant("now"), row.getBoolean("has_incidents")));

@@ -24,7 +24,6 @@ public final class RouteLimiter {
     private final BreakerConfig rules;
     private final Optional<CircuitBreaker> breaker;
     private final AdaptiveLimit limit;
-
     private final RateWindow window;
     private final LongSupplier nanos;
     private int trips;
@@ -54,7 +53,6 @@ public final class RouteLimiter {
         this.nanos = nanos;
         this.limit =
                 new AdaptiveLimit(route.rules().minConcurrency(), route.limits().concurrency());
-
         this.window = new RateWindow(route.limits().rate(), nanos.getAsLong());
         this.breaker = route.rules().breaker().map(_ -> CircuitBreaker.of(route.name(), config()));
     }
@@ -144,7 +142,6 @@ public final class RouteLimiter {
             return BreakerChange.NONE;
         }
         State before = breaker.get().getState();
-
         switch (signal) {
             case RESPONDED -> breaker.get().onSuccess(took, TimeUnit.NANOSECONDS);
             case OVERLOADED, MISCONFIGURED -> breaker.get().onError(took, TimeUnit.NANOSECONDS, new Failed());
@@ -167,11 +164,9 @@ public final class RouteLimiter {
             trips = before == State.CLOSED ? 1 : trips + 1;
             openUntilNanos = now + rules.openFor(trips).toNanos();
             choiceEndsNanos = OptionalLong.empty();
-
             return before == State.CLOSED ? BreakerChange.OPENED : BreakerChange.REOPENED;
         }
         limit.restart();
-
         return BreakerChange.CLOSED;
     }
 }
