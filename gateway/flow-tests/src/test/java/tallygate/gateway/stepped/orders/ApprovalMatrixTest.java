@@ -60,7 +60,7 @@ class ApprovalMatrixTest {
         TakeBack          | it names the version of its task, and checks the later corrections when it runs; see AnswerFlowTest
         """;
 
-    private static final String OUTDATED = "Not executed: the object changed after the request.";
+    private static final String OUTDATED = "Not executed: the object changed after the request";
 
     @TempDir
     private Path folder;
