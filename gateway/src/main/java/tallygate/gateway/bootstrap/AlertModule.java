@@ -122,7 +122,7 @@ final class AlertModule implements AutoCloseable {
         jobs.schedule("crash-alerts", CrashMonitor.INTERVAL, monitor::update);
         var health = stores.reconcile().taskHealth();
         var streaks = new FailureStreaks(runtime.meters(), runtime.clock());
-        var taskAlerts = new TaskAlerts(health, stores.admin(), alertManager, streaks::since);
+        var taskAlerts = new TaskAlerts(health, stores.admin(), alertManager, ProcessInfo.nodeName(), streaks::since);
         var money = new WaitingMoney(stores.backoff(), stores.operations());
         jobs.schedule("intake-alerts", IntakeAlertsJob.INTERVAL, intake::run);
         jobs.schedule(

@@ -210,11 +210,15 @@ class ArchitectureTest {
             .dependOnClassesThat(
                     resideInAnyPackage("java.sql..", "javax.sql..", "com.zaxxer.hikari..", "org.flywaydb.."));
 
+    /** The management listener closes connections, which Armeria gives it only as Netty's. */
     @ArchTest
     static final ArchRule nettyOnlyInHttp = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    "tallygate.gateway.http..", "tallygate.callback.outbound..", "tallygate.loadtest..")
+                    "tallygate.gateway.http..",
+                    "tallygate.gateway.admin.web",
+                    "tallygate.callback.outbound..",
+                    "tallygate.loadtest..")
             .should()
             .dependOnClassesThat(resideInAPackage("io.netty.."));
 

@@ -16,12 +16,9 @@ public record IncidentWording(Language language) {
 
     /** For an incident at its worst. More orders may have waited in turn than waited at once. */
     public String pastTitle(Incident worst) {
-        return title(
-                worst,
-                List.of(IncidentKind.NOT_DELIVERED, IncidentKind.NEEDS_DECISION)
-                                .contains(worst.key().kind())
-                        ? "counted.at-once"
-                        : "counted");
+        IncidentKind kind = worst.key().kind();
+        boolean isOfWaiting = kind == IncidentKind.NOT_DELIVERED || kind == IncidentKind.NEEDS_DECISION;
+        return title(worst, isOfWaiting ? "counted.at-once" : "counted");
     }
 
     private String title(Incident incident, String form) {

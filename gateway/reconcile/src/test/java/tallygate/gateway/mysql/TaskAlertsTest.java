@@ -25,7 +25,7 @@ class TaskAlertsTest {
     private final AlertManager alertManager =
             new AlertManager(new LoggedAlerts(), InstantSource.system(), System::nanoTime, new SimpleMeterRegistry());
     private final TaskAlerts taskAlerts = new TaskAlerts(
-            RIG.stores().reconcile().taskHealth(), RIG.stores().admin(), alertManager, _ -> Optional.empty());
+            RIG.stores().reconcile().taskHealth(), RIG.stores().admin(), alertManager, "node-a", _ -> Optional.empty());
 
     @BeforeEach
     void empty() {

@@ -19,7 +19,6 @@ import tallygate.gateway.alert.AlertManager;
 import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.alert.Incidents;
-import tallygate.gateway.node.ProcessInfo;
 import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
@@ -45,6 +44,7 @@ public final class TaskAlerts {
     private final TaskHealthStore health;
     private final AdminStore tasks;
     private final AlertManager alerts;
+    private final String node;
     private final Function<String, Optional<Instant>> failingHereSince;
 
     /** By route, the task that last showed it to be failing. */
@@ -61,7 +61,9 @@ public final class TaskAlerts {
             TaskHealthStore health,
             AdminStore tasks,
             AlertManager alerts,
+            String node,
             Function<String, Optional<Instant>> failingHereSince) {
+        this.node = node;
         this.failingHereSince = failingHereSince;
         this.health = health;
         this.tasks = tasks;
@@ -180,7 +182,7 @@ public final class TaskAlerts {
                         .apply(alert.subject())
                         .filter(since -> health.hasSucceededSince(alert.subject(), since))
                         .isPresent()
-                ? alert.withFact(AlertWording.REASON, AlertWording.ONE_NODE).withFact("node", ProcessInfo.nodeName())
+                ? alert.withFact(AlertWording.REASON, AlertWording.ONE_NODE).withFact("node", node)
                 : alert;
     }
 
