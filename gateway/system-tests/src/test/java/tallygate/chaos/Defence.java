@@ -25,8 +25,8 @@ public enum Defence {
     STABLE_IDEMPOTENCY_KEY(
             "I3",
             "gateway/core:gateway/worker/dispatch/IdempotencyKey",
-            "return of(task.source(), task.effectKey(), task.eventId());",
-            "return of(task.source(), task.effectKey(), task.eventId()) + \"-\" + System.nanoTime();"),
+            "brought.isEmpty() ? task.eventId() : brought);",
+            "brought.isEmpty() ? task.eventId() : brought) + \"-\" + System.nanoTime();"),
     AUDIT_IN_THE_SAME_TRANSACTION(
             "I4",
             "gateway/core:gateway/mysql/taskadmin/MySqlAdminStore",
