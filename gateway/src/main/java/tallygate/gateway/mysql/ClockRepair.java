@@ -30,12 +30,13 @@ public final class ClockRepair {
 
     /** Cheap enough to look for in every run. */
     static final List<Repair> ALWAYS = List.of(
-            // A node that runs keeps its lease.
+            // A node that runs keeps its lease, and a command its longer one.
             new Repair(
                     "node",
                     "lease_until",
-                    "lease_until = %s + INTERVAL 30 SECOND, heartbeat_at = %<s".formatted(NOW),
-                    isBeyond("lease_until", Duration.ofSeconds(30))),
+                    "lease_until = %s + INTERVAL GREATEST(30, TIMESTAMPDIFF(SECOND, heartbeat_at, lease_until)) SECOND, heartbeat_at = %<s"
+                            .formatted(NOW),
+                    isBeyond("heartbeat_at", Duration.ZERO)),
             endIfBeyond("node_run", "seen_at", Duration.ZERO),
             endIfBeyond("alert_open", "seen_at", Duration.ZERO),
             endIfBeyond("bulk_job", "lease_until", Duration.ofSeconds(30)).where("status = {job.runs}"),

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.StubReceiver;
 
@@ -103,5 +104,19 @@ class ClockRepairTest {
         assertThat(gateway.number(
                         "SELECT COUNT(*) FROM ledger_check WHERE next_step_time > UTC_TIMESTAMP() + INTERVAL 1 HOUR"))
                 .isZero();
+    }
+
+    @Test
+    void theLongLeaseOfACommandIsNoSignOfAJumpAndOutlastsOne() throws Exception {
+        String leased = "SELECT COUNT(*) FROM node WHERE lease_until BETWEEN UTC_TIMESTAMP() + INTERVAL 50 MINUTE"
+                + " AND UTC_TIMESTAMP() + INTERVAL 1 HOUR";
+        gateway.stores().nodes().join(new NodeStore.Registration("command/1", "0", ""), ofHours(1));
+
+        gateway.advance(ofMinutes(2));
+        assertThat(gateway.number(leased)).isOne();
+
+        gateway.clock().shift(ofHours(-8));
+        gateway.advance(ofMinutes(2));
+        assertThat(gateway.number(leased)).isOne();
     }
 }
