@@ -1,12 +1,15 @@
 package tallygate.gateway.payment;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -94,6 +97,54 @@ class ShopComparisonFlowTest extends ProbedShop {
         var after = compare();
         assertThat(after.out()).contains("That differ: 0.", "a person has accepted");
         assertThat(after.exit()).isZero();
+        assertThat(reports()).isEmpty();
+    }
+
+    /** Runs the action once, while the shop is answering its nth question about the order. */
+    private void duringQuestion(int nth, String order, Callable<?> action) {
+        var asked = new AtomicInteger();
+        edit = (about, _) -> {
+            if (about.equals(order) && asked.incrementAndGet() == nth) {
+                assertThatCode(action::call).doesNotThrowAnyException();
+            }
+        };
+    }
+
+    @Test
+    void comparisonsThatOverlapOpenOneReport() throws Exception {
+        start(Via.URL);
+        pay("A", 5000);
+        pass(10, 1);
+        set("A", 10_000);
+        duringQuestion(2, "A", () -> {
+            // The other comparison has first seen the difference a moment later.
+            gateway.execute("UPDATE balance_probe SET since = since + INTERVAL 1 SECOND");
+            return compare();
+        });
+
+        compare();
+        assertThat(reports()).hasSize(1);
+
+        set("A", 5000);
+        compare();
+        assertThat(reports()).isEmpty();
+    }
+
+    @Test
+    void anOlderAgreementDoesNotLoseTrackOfANewReport() throws Exception {
+        start(Via.URL);
+        pay("A", 5000);
+        pass(10, 1);
+        gateway.execute("INSERT INTO balance_probe (order_id, route, since) VALUES ('A', 'orders', UTC_TIMESTAMP())");
+        duringQuestion(1, "A", () -> {
+            set("A", 10_000);
+            return compare();
+        });
+        compare();
+        assertThat(reports()).hasSize(1);
+
+        set("A", 5000);
+        compare();
         assertThat(reports()).isEmpty();
     }
 

@@ -92,7 +92,7 @@ public interface BalanceStore {
 
     boolean hasPendingRefund(Order order);
 
-    /** Deletes their questions, unless a movement has come since they were read. */
+    /** Deletes their questions, unless a movement or a report has come since they were read. */
     void forget(Collection<Order> orders);
 
     /** Closes the order's {@code shop-differs}, and any {@code effect-missing} that a query for a yes or no has left. */
@@ -101,7 +101,7 @@ public interface BalanceStore {
     /**
      * @param route gets the question if there is none yet
      * @param delay empty to ask again only after the next movement
-     * @param finding is opened or updated in the same transaction
+     * @param finding is opened or updated in the same transaction; if the order has got another report meanwhile, nothing is stored
      */
     void keep(
             String route,

@@ -71,8 +71,12 @@ public final class MySqlBalanceStore implements BalanceStore {
 
     /** A scan of any other index would lock rows that a commit of deliveries is about to write. */
     private static final MultiRowSql FORGET = MultiRowSql.of(
-            "DELETE b FROM balance_probe b FORCE INDEX (PRIMARY) WHERE route = ? AND version = ? AND order_id IN ((…))",
+            "DELETE b FROM balance_probe b FORCE INDEX (PRIMARY) WHERE route = ? AND version = ? AND discrepancy_id = ?"
+                    + " AND order_id IN ((…))",
             "?");
+
+    private static final String LOCK =
+            "SELECT discrepancy_id FROM balance_probe WHERE order_id = ? AND route = ? FOR UPDATE";
 
     /** If the version has changed, a movement has made the order due meanwhile. */
     private static final String KEEP = """
@@ -221,25 +225,29 @@ public final class MySqlBalanceStore implements BalanceStore {
 
     @Override
     public void forget(Collection<Order> orders) {
-        record Seen(String route, int version) {}
+        record Seen(String route, int version, long discrepancy) {}
         Map<Seen, List<byte[]>> keys = new HashMap<>();
         for (Order order : orders) {
             order.questions()
                     .forEach(question -> keys.computeIfAbsent(
-                                    new Seen(question.route(), question.version()), _ -> new ArrayList<>())
+                                    new Seen(question.route(), question.version(), question.discrepancy()),
+                                    _ -> new ArrayList<>())
                             .add(column(order.key())));
         }
         keys.forEach((seen, own) -> database.autocommit(
                 "forget balance probes",
-                session -> Batches.updateAll(session, FORGET, own, seen.route(), seen.version())));
+                session -> Batches.updateAll(session, FORGET, own, seen.route(), seen.version(), seen.discrepancy())));
     }
 
     @Override
     public void close(Order order, Sentence how, boolean includesMissing) {
         database.transaction("close a shop's difference", session -> {
-            if (order.report().isPresent()) {
-                DiscrepancyFinding finding = order.report().get().finding();
-                MySqlDiscrepancyStore.explain(session, finding.source(), finding.reference(), finding.kind(), how);
+            for (Question question : order.questions()) {
+                Optional<DiscrepancyRow> report = MySqlDiscrepancyStore.find(session, question.discrepancy());
+                if (report.isPresent()) {
+                    DiscrepancyFinding finding = report.get().finding();
+                    MySqlDiscrepancyStore.explain(session, finding.source(), finding.reference(), finding.kind(), how);
+                }
             }
             if (includesMissing) {
                 for (List<String> found : session.prepare(LEFT_BY_QUERY, column(order.key()))
@@ -261,6 +269,9 @@ public final class MySqlBalanceStore implements BalanceStore {
             Optional<DiscrepancyFinding> finding) {
         Question first = order.questions().stream().findFirst().orElse(new Question(route, 0, progress, 0));
         database.transaction("keep a balance probe", session -> {
+            if (finding.isPresent() && hasNewerReport(session, order, first)) {
+                return order;
+            }
             long discrepancy = finding.isPresent()
                     ? MySqlDiscrepancyStore.open(session, finding.get()).id()
                     : first.discrepancy();
@@ -280,10 +291,19 @@ public final class MySqlBalanceStore implements BalanceStore {
                     delay.isPresent(),
                     delay.orElse(Duration.ZERO));
             for (Question other : order.questions().stream().skip(1).toList()) {
-                Batches.updateAll(session, FORGET, List.of(column(order.key())), other.route(), other.version());
+                // A question that has a report stays until that is closed.
+                Batches.updateAll(session, FORGET, List.of(column(order.key())), other.route(), other.version(), 0);
             }
             return order;
         });
+    }
+
+    /** Whether a comparison that ran at the same time has opened one since the question was read. */
+    private static boolean hasNewerReport(JdbcSession session, Order order, Question read) throws SQLException {
+        return session.prepare(LOCK, column(order.key()), read.route())
+                .first(row -> row.getLong("discrepancy_id"))
+                .filter(stored -> stored > read.discrepancy())
+                .isPresent();
     }
 
     @Override
