@@ -4,6 +4,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.stepped.SteppedGateway;
+import tallygate.gateway.stepped.SteppedGateway.CommandResult;
 import tallygate.gateway.stepped.StubReceiver;
 import tallygate.gateway.stepped.badday.Console;
 
@@ -121,6 +123,66 @@ class AnswerFlowTest {
         assertThat(gateway.command("ledger", "verify").out()).contains("Payments that differ: 0.");
         assertThat(gateway.get("/api/v1/audit/verify").json().path("unexplained"))
                 .isEmpty();
+    }
+
+    private CommandResult adjust(String order, String options) throws Exception {
+        var result = gateway.command(
+                "ledger adjust --endpoint shop --currency EUR --kind paid --order %s --at %s --reason typed %s"
+                        .formatted(order, day, options)
+                        .split(" "));
+        gateway.advance(ofSeconds(15));
+        return result;
+    }
+
+    private JsonNode books() {
+        return gateway.get("/api/v1/books/shop?from=" + day).json();
+    }
+
+    @Test
+    void aCorrectedAmountAgreesWithItsStatementRow() throws Exception {
+        start("");
+        shop.intent("A", 2000);
+        gateway.advance(ofSeconds(10));
+        reconcile("A 25.00");
+        gateway.command("ledger", "void", shop.task("intent_A"), "--reason", "wrong amount");
+        gateway.advance(ofSeconds(15));
+
+        assertThat(adjust("A", "--amount 25 --reference pi_A").err()).contains("give it as the payment");
+        assertThat(adjust("A", "--amount 25 --payment pi_A").exit()).isZero();
+        gateway.skip(Duration.ofDays(25));
+        reconcile("A 25.00");
+
+        assertThat(received()).isEqualTo(Map.of("A", 2500L));
+        assertThat(open()).isEmpty();
+        assertThat(books().path("inTransit")).isEmpty();
+    }
+
+    @Test
+    void aDeliveredHandBookingWithoutAReferenceStaysDeliveredWhenItIsReplaced() throws Exception {
+        start("");
+        adjust("A", "--amount 22");
+        shop.intent("A", 2200);
+        gateway.advance(ofSeconds(10));
+        press(page("booked-by-hand"), "Same money");
+
+        assertThat(received()).isEqualTo(Map.of("A", 2200L));
+        assertThat(order("A")).doesNotContain("not by delivery");
+    }
+
+    @Test
+    void anAcceptedDifferenceIsNoLongerListedOnceTheLedgerHasTheMoney() throws Exception {
+        start("");
+        reconcile("A 45.00", "B 10.00");
+        for (String id : gateway.column("SELECT id FROM discrepancy")) {
+            press("/discrepancies/" + id, "The shop has this payment");
+        }
+        shop.intent("A", 4500);
+        gateway.advance(ofSeconds(10));
+        assertThat(books().path("accepted")).hasSize(2);
+
+        press("/order?orderId=A", "Release");
+
+        assertThat(books().path("accepted")).singleElement().asString().contains("pi_B");
     }
 
     @Test

@@ -209,6 +209,9 @@ final class PaymentLineReader {
         if (payment.facts().stream().noneMatch(Fact::isAdjustment)) {
             return false;
         }
+        // A hand booking without a reference is a payment of its own, and reports nothing once it is replaced.
+        boolean isReplacedElsewhere = payment.facts().stream()
+                .allMatch(fact -> fact.isAdjustment() && fact.report().isEmpty());
         BiPredicate<EffectKey, Delivery> hasEnded = (key, delivery) -> payment.carrier(scope, key)
                 .flatMap(Payment.Carrier::task)
                 .map(tasks::get)
@@ -220,11 +223,13 @@ final class PaymentLineReader {
                                 .filter(Payment.Carrier::isLeftToOperator)
                                 .isPresent()
                         && hasEnded.test(EffectKey.parse(reversal.reverses()), Delivery.DELIVERED))
-                .anyMatch(reversal -> payment.entries().stream()
-                        .filter(event -> event.order().equals(reversal.order())
-                                && event.amount().minor() == -reversal.amount().minor()
-                                && hasEnded.test(event.key(), Delivery.RESOLVED))
-                        .anyMatch(event -> entry.equals(event) || entry.equals(reversal)));
+                .anyMatch(reversal -> (isReplacedElsewhere && entry.equals(reversal))
+                        || payment.entries().stream()
+                                .filter(event -> event.order().equals(reversal.order())
+                                        && event.amount().minor()
+                                                == -reversal.amount().minor()
+                                        && hasEnded.test(event.key(), Delivery.RESOLVED))
+                                .anyMatch(event -> entry.equals(event) || entry.equals(reversal)));
     }
 
     /** The tasks of the events that announce a refunded total of at least this much. */

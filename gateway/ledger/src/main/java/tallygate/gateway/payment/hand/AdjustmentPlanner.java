@@ -118,7 +118,8 @@ public final class AdjustmentPlanner {
                     && payment.facts().stream()
                             .anyMatch(fact -> fact.reports(effect) && fact.isVoided() && !fact.isAdjustment())) {
                 return Optional.of(effect
-                        + " is voided; undo that instead, or enter its amount as booked if the receivers have it");
+                        + " is voided; undo that instead, or enter its amount as booked if the receivers have it."
+                        + " For another amount, leave out the reference, and give it as the payment if it is one");
             }
             for (Entry entry : EntryRules.standing(payment.entries()).values()) {
                 if (!entry.order().isEmpty() && !entry.order().equals(booking.order())) {

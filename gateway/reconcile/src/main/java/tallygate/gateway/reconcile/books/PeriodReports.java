@@ -26,11 +26,13 @@ import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.payment.LedgerState;
+import tallygate.gateway.payment.hand.AdjustmentPlanner;
 import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.CompletenessCertificate;
+import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.RowGroup;
@@ -91,10 +93,31 @@ public final class PeriodReports {
                 figures(account, period, groups),
                 ResultSum.of(groups),
                 payouts,
-                stores.reports().accepted(account.source(), period),
+                accepted(account, period),
                 open.values().stream().mapToLong(Long::longValue).sum(),
                 ledger.state() == LedgerState.COMPLETE,
                 closing);
+    }
+
+    /** Money that was accepted as missing is no difference once the ledger has it. */
+    private List<DiscrepancyRow> accepted(Account account, Period period) {
+        List<DiscrepancyRow> accepted = stores.reports().accepted(account.source(), period);
+        List<DiscrepancyRow> missing = accepted.stream()
+                .filter(row -> AdjustmentPlanner.acceptance(row).isPresent())
+                .toList();
+        if (missing.isEmpty()) {
+            return accepted;
+        }
+        Map<String, LocalPayment> booked = stores.statements()
+                .byEffects(
+                        account.source(),
+                        missing.stream().map(row -> row.finding().reference()).toList());
+        Set<DiscrepancyRow> entered = missing.stream()
+                .filter(row -> Optional.ofNullable(booked.get(row.finding().reference()))
+                        .filter(local -> local.isEntered() && !local.isVoided())
+                        .isPresent())
+                .collect(Collectors.toSet());
+        return accepted.stream().filter(row -> !entered.contains(row)).toList();
     }
 
     /** The status of each day, without the period's figures. */

@@ -124,6 +124,7 @@ final class BatchMatcher {
         voided = new HashMap<>(byEffect);
         voided.values().removeIf(local -> !local.isVoided());
         byEffect.values().removeIf(LocalPayment::isVoided);
+        matchCorrectedAmounts();
         elsewhere = new HashMap<>(shop.elsewhere(account.source(), orders));
         elsewhere.values().removeIf(payment -> formerNames.contains(payment.source()));
         refundedElsewhere = new HashSet<>(elsewhere.keySet());
@@ -199,6 +200,32 @@ final class BatchMatcher {
         Map<String, LocalPayment> found = new HashMap<>(store.byEffects(account.source(), effects));
         account.formerNames().forEach(former -> store.byEffects(former, effects).forEach(found::putIfAbsent));
         return found;
+    }
+
+    /** An operator corrects a reported amount by voiding the event, and entering the right amount for its payment. */
+    private void matchCorrectedAmounts() {
+        List<StatementRow> rows = read.stream()
+                .map(StoredStatementRow::row)
+                .filter(row -> row.ids().firstIn(voided).isPresent()
+                        && row.ids().firstIn(byEffect).isEmpty())
+                .toList();
+        if (rows.isEmpty()) {
+            return;
+        }
+        Map<String, List<LocalPayment>> ofPayments = store.byPayments(
+                account.source(), rows.stream().map(row -> row.ids().payment()).collect(Collectors.toSet()));
+        for (StatementRow row : rows) {
+            ofPayments.getOrDefault(row.ids().payment(), List.of()).stream()
+                    .filter(local -> local.evidence().isAdjustment()
+                            && local.sign() == row.kind().sign()
+                            && local.hasAmountOf(row)
+                            && !byEffect.containsValue(local))
+                    .findFirst()
+                    .ifPresent(local -> {
+                        byEffect.put(row.ids().effects().getFirst(), local);
+                        row.ids().effects().forEach(voided::remove);
+                    });
+        }
     }
 
     /** Rows that are accepted or older than the opening get no part, because the shop may have booked them itself. */
