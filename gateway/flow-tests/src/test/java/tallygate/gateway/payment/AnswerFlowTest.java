@@ -155,6 +155,11 @@ class AnswerFlowTest {
         assertThat(received()).isEqualTo(Map.of("A", 2500L));
         assertThat(open()).isEmpty();
         assertThat(books().path("inTransit")).isEmpty();
+
+        assertThat(order("A")).doesNotContain("Undo the void");
+        assertThat(gateway.command("ledger", "adjust", "--undo-void", shop.task("intent_A"), "--reason", "r")
+                        .err())
+                .contains("void that adjustment first");
     }
 
     @Test
@@ -666,5 +671,24 @@ class AnswerFlowTest {
         assertThat(console.follow("/payments?q=" + URLEncoder.encode(text, StandardCharsets.UTF_8))
                         .body())
                 .contains("pi_A-1002");
+    }
+
+    @Test
+    void thePreviewOfAnUndoneRefundShowsWhatWasEnteredInstead() throws Exception {
+        start("");
+        shop.intent("A", 5000);
+        shop.refund("A", "re_1", 700);
+        gateway.advance(ofSeconds(10));
+        gateway.command("ledger", "void", shop.task("refund_re_1"), "--reason", "wrong amount");
+        gateway.advance(ofSeconds(10));
+        gateway.command(
+                "ledger adjust --endpoint shop --currency EUR --kind refunded --order A --amount 9 --payment pi_A --reason r"
+                        .split(" "));
+        gateway.advance(ofSeconds(15));
+
+        console.signIn();
+        assertThat(console.get("/tasks/" + shop.task("refund_re_1") + "/correction?action=undo-void")
+                        .body())
+                .contains("7.00", "9.00");
     }
 }

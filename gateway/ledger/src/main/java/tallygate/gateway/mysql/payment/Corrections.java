@@ -9,10 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.callback.EffectKind;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.ledger.Report;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.task.LaneIds;
@@ -62,7 +64,9 @@ public final class Corrections {
         List<Entry> standing =
                 EntryRules.standing(before.periodOf(task.fact().paymentKey()).entries()).values().stream()
                         .filter(entry -> correction instanceof Correction.Assign
-                                || task.fact().reports(entry.effect()))
+                                || task.fact().reports(entry.effect())
+                                || (correction instanceof Correction.UndoVoid
+                                        && typedInstead(task, before).anyMatch(entry.effect()::equals)))
                         .toList();
         return new Correction.Preview(standing, added);
     }
@@ -243,9 +247,28 @@ public final class Corrections {
             return Optional.of("was replaced by the provider's event; name the task of that event instead");
         }
         boolean isVoided = payment.isVoided(task.event().id());
+        if (isVoided
+                && correction instanceof Correction.UndoVoid
+                && typedInstead(task, payment).anyMatch(effect -> effect.is(EffectKind.PAID))) {
+            return Optional.of(
+                    "would count beside the amount that was entered by hand for its payment; void that adjustment"
+                            + " first");
+        }
         return correction instanceof Correction.UndoVoid
                 ? Optional.of("is not voided").filter(_ -> !isVoided)
                 : Optional.of("is already voided").filter(_ -> isVoided);
+    }
+
+    /** The adjustments of the task's kind that count in its payment. One of them may be its corrected amount. */
+    private static Stream<EffectKey> typedInstead(PaymentTask task, Payment payment) {
+        Payment period = payment.periodOf(task.fact().paymentKey());
+        return task.fact().report().filter(_ -> !task.fact().isAdjustment()).stream()
+                .flatMap(own -> period.facts().stream()
+                        .filter(fact -> fact.isAdjustment() && !fact.isVoided())
+                        .flatMap(fact -> fact.report().stream())
+                        .map(Report::effect)
+                        .filter(effect -> effect.isSameKind(own.effect()) && !effect.equals(own.effect())))
+                .filter(EntryRules.standing(period.entries())::containsKey);
     }
 
     private static long now(JdbcSession session) throws SQLException {
