@@ -134,7 +134,7 @@ public final class RouteLimiter {
         long now = nanos.getAsLong();
         long took = Math.max(0, now - startedNanos);
         switch (signal) {
-            case RESPONDED -> limit.onSuccess(took, running);
+            case RESPONDED -> limit.onSuccess(took, running, now);
             case BEHIND, OVERLOADED -> limit.onFailure(startedNanos, now);
             case MISCONFIGURED, NONE -> {}
         }

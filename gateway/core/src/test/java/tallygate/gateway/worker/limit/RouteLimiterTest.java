@@ -196,6 +196,47 @@ class RouteLimiterTest {
     }
 
     @Test
+    void aSlowReceiverWaitsForNoMoreRoundsThanDoublingTakes() {
+        recover(limiter);
+
+        drain(List.of(limiter), 4, _ -> 2_000);
+
+        assertThat(limiter.calls()).isEqualTo(CONCURRENCY / 2);
+    }
+
+    @Test
+    void aSlowSmallShopIsNotFlooded() {
+        recover(limiter);
+
+        assertThat(drain(List.of(limiter), 1_000, calls -> Math.max(2_000, 2_000 * calls / 4)))
+                .isBetween(4, 8);
+    }
+
+    @Test
+    void aBacklogThatEndsEarlySaysNothingAboutTheReceiversPace() {
+        recover(limiter);
+        drain(List.of(limiter), 5, _ -> 100);
+        tick(Duration.ofHours(1));
+
+        recover(limiter);
+        drain(List.of(limiter), 12, _ -> 100);
+
+        assertThat(limiter.calls()).isGreaterThanOrEqualTo(CONCURRENCY / 2);
+    }
+
+    @Test
+    void aReceiverThatFellOverWithoutSlowingIsNotRushedAgain() {
+        recover(limiter);
+        while (limiter.calls() < 16) {
+            drain(List.of(limiter), 1, _ -> 100);
+        }
+
+        recover(limiter);
+
+        assertThat(drain(List.of(limiter), 16, _ -> 100)).isBetween(8, 15);
+    }
+
+    @Test
     void quickResponsesToRepeatsDoNotMakeRealWorkLookLikeAQueue() {
         recover(limiter);
         drain(List.of(limiter), 5, _ -> 2);
