@@ -3,10 +3,12 @@ package tallygate.gateway.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static tallygate.gateway.admin.Browser.location;
 
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -17,13 +19,15 @@ import tallygate.gateway.admin.AdminRig;
 import tallygate.gateway.admin.Browser;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.identity.Role;
+import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.task.TaskId;
 
 /** Bulk retries: planning, canary stages, approval and takeover by another node. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("mysql")
 class BulkRetryTest {
-    private final AdminRig rig = new AdminRig();
+    private final TestDatabases.TestDatabase database = TestDatabases.embedded();
+    private final AdminRig rig = new AdminRig("", database);
     private final BulkRetryRunner runner = new BulkRetryRunner(rig.stores().bulk(), 1, _ -> 8);
     private int people;
 
@@ -207,5 +211,32 @@ class BulkRetryTest {
         runner.advance();
         assertThat(pending()).as("three wait for a retry").isEqualTo(11);
         assertThat(AdminRig.body(rig.get(place))).contains("As fast as the route allows");
+    }
+
+    @Test
+    void aStepOfALargeJobReadsNeitherWhatIsDoneNorWhatWaits() throws SQLException {
+        var actor = new Actor("operator", "test");
+        BulkStore store = rig.stores().bulk();
+        long job = store.plan(
+                Sentence.verbatim("large"),
+                LongStream.rangeClosed(1, 20_000).mapToObj(TaskId::new).toList(),
+                actor);
+        store.start(job, new BulkJob.Plan("operator", "fixed", 40, false), false, actor);
+        rig.change("UPDATE bulk_item SET state = 2 WHERE seq <= 10000");
+        long before = rowsScanned();
+
+        runner.advance();
+
+        assertThat(rowsScanned() - before).isLessThan(2_000);
+        assertThat(store.find(job).orElseThrow().progress()).isEqualTo(new BulkJob.Progress(9_960, 0, 10_000, 0, 40));
+    }
+
+    private long rowsScanned() throws SQLException {
+        try (var connection = database.connect();
+                var statement = connection.createStatement();
+                var row = statement.executeQuery("SHOW GLOBAL STATUS LIKE 'Handler_read_next'")) {
+            row.next();
+            return row.getLong(2);
+        }
     }
 }

@@ -75,11 +75,11 @@ public record HotQuery(String name, String table, String index, String sql, List
     }
 
     private static String byStatus() {
-        return AdminSql.tasks(OperationsSql.BY_STATUS.formatted(""));
+        return AdminSql.tasksByDueTime(OperationsSql.BY_STATUS.formatted(""));
     }
 
     private static String inSpan() {
-        return AdminSql.tasks(OperationsSql.BY_STATUS.formatted(OperationsSql.IN_SPAN));
+        return AdminSql.tasksByDueTime(OperationsSql.BY_STATUS.formatted(OperationsSql.IN_SPAN));
     }
 
     Params explain(JdbcSession session) throws SQLException {

@@ -29,20 +29,23 @@ import tallygate.gateway.task.TaskStatus;
 public final class MySqlBulkStore implements BulkStore {
     public static final String ANY_RUNNING = "SELECT 1 FROM bulk_job WHERE status = {job.runs}";
 
+    private static final int SENT_TOGETHER = 32;
+
     private static final String PLAN =
             "INSERT INTO bulk_job (action, selection, cause, requested_by, origin, total) VALUES (?, ?, ?, ?, ?, ?)";
     private static final MultiRowSql ITEMS =
             MultiRowSql.of("INSERT INTO bulk_item (job_id, seq, task_id, lease_epoch) VALUES (…)", "(?, ?, ?, ?)");
 
     private static final String JOB = """
-        SELECT id, cause, requested_by, reason, per_second, canary, status, note, note_sentence, created_at, selection, action
+        SELECT id, cause, requested_by, reason, per_second, canary, status, note, note_sentence, created_at, selection, action, total
           FROM bulk_job
         """;
 
     private static final String BY_ID = JOB + " WHERE id = ?";
     private static final String LIST = JOB + " ORDER BY id DESC LIMIT ?";
     private static final String IN_FLIGHT =
-            "SELECT task_id FROM bulk_item WHERE job_id = ? AND state = {item.sent} ORDER BY seq LIMIT 10";
+            "SELECT task_id FROM bulk_item FORCE INDEX (k_state) WHERE job_id = ? AND state = {item.sent}"
+                    + " ORDER BY seq LIMIT 10";
     private static final String FIRST_HELD = """
         SELECT t.id FROM bulk_item i STRAIGHT_JOIN async_task t ON t.id = i.task_id
          WHERE i.job_id = ? AND i.state = {item.sent} AND t.status = {task.pending} AND t.wait_reason = {wait.held}
@@ -57,12 +60,14 @@ public final class MySqlBulkStore implements BulkStore {
 
     private static final String NEXT_ROUTES = """
         SELECT DISTINCT t.route
-          FROM (SELECT task_id FROM bulk_item WHERE job_id = ? AND state = {item.waiting} ORDER BY seq LIMIT 100) i
+          FROM (SELECT task_id FROM bulk_item FORCE INDEX (k_state) WHERE job_id = ? AND state = {item.waiting} ORDER BY seq LIMIT 100) i
           STRAIGHT_JOIN async_task t ON t.id = i.task_id
         """;
 
-    private static final String COUNT =
-            "SELECT state, COUNT(*) AS total FROM bulk_item WHERE job_id = ? GROUP BY state";
+    private static final String COUNT = """
+        SELECT state, COUNT(*) AS total FROM bulk_item FORCE INDEX (k_state)
+         WHERE job_id = ? AND state IN ({item.sent}, {item.failed}, {item.skipped}) GROUP BY state
+        """;
 
     private static final String START = """
         UPDATE bulk_job
@@ -96,9 +101,12 @@ public final class MySqlBulkStore implements BulkStore {
 
     private static final String RUNNING =
             "SELECT requested_by, origin, reason FROM bulk_job WHERE id = ? AND status = {job.runs} FOR UPDATE";
-    private static final String NEXT =
-            "SELECT seq, task_id, COALESCE(lease_epoch, -1) AS lease_epoch FROM bulk_item WHERE job_id = ? AND state ="
-                    + " {item.waiting} ORDER BY seq LIMIT 1 FOR UPDATE";
+    /** Without the hint, MariaDB reads all that the job has sent. */
+    private static final String NEXT = """
+        SELECT seq, task_id, COALESCE(lease_epoch, -1) AS lease_epoch FROM bulk_item FORCE INDEX (k_state)
+         WHERE job_id = ? AND state = {item.waiting} ORDER BY seq LIMIT ?
+        """;
+
     /** An epoch of -1 stands for a bulk retry, which takes failed tasks only. */
     private static final String LOCK_TASK = """
         SELECT status
@@ -249,38 +257,41 @@ public final class MySqlBulkStore implements BulkStore {
 
     @Override
     public void send(long job, int count) {
-        for (int i = 0; i < count; i++) {
-            boolean isSent = transactor.transaction("send task of job", session -> sendOne(session, job));
-            if (!isSent) {
+        for (int left = count; left > 0; left -= SENT_TOGETHER) {
+            int part = Math.min(left, SENT_TOGETHER);
+            if (transactor.transaction("send tasks of job", session -> send(session, job, part)) < part) {
                 return;
             }
         }
     }
 
-    private static boolean sendOne(JdbcSession session, long job) throws SQLException {
+    /** Returns how many items it has taken. The lock on the job keeps others from taking the same. */
+    private static int send(JdbcSession session, long job, int count) throws SQLException {
         Optional<Requester> requester = session.prepare(RUNNING, job)
                 .first(row -> new Requester(
                         new Actor(row.getString("requested_by"), row.getString("origin")), row.getString("reason")));
         if (requester.isEmpty()) {
-            return false;
+            return 0;
         }
-        Optional<Item> next = session.prepare(NEXT, job)
-                .first(row -> new Item(row.getInt("seq"), row.getLong("task_id"), row.getInt("lease_epoch")));
-        if (next.isEmpty()) {
-            return false;
-        }
-        Item item = next.get();
-        Optional<TaskStatus> before = session.prepare(LOCK_TASK, item.task(), item.epoch(), item.epoch())
-                .first(row -> TaskStatus.of(row.getInt("status")));
-        var task = new TaskId(item.task());
         String reason = "job " + job + ": " + requester.get().reason();
-        boolean isSent = before.isPresent()
-                && !Corrections.isOutdatedWebhook(session, task)
-                && OperatorUpdates.reopen(
-                        session, task, before.get(), requester.get().actor(), reason);
-        AdminCodes.BulkItem state = isSent ? AdminCodes.BulkItem.SENT : AdminCodes.BulkItem.SKIPPED;
-        session.update(SET_ITEM_STATE, state.ordinal(), job, item.seq());
-        return true;
+        List<Item> items = next(session, job, count);
+        for (Item item : items) {
+            Optional<TaskStatus> before = session.prepare(LOCK_TASK, item.task(), item.epoch(), item.epoch())
+                    .first(row -> TaskStatus.of(row.getInt("status")));
+            var task = new TaskId(item.task());
+            boolean isSent = before.isPresent()
+                    && !Corrections.isOutdatedWebhook(session, task)
+                    && OperatorUpdates.reopen(
+                            session, task, before.get(), requester.get().actor(), reason);
+            AdminCodes.BulkItem state = isSent ? AdminCodes.BulkItem.SENT : AdminCodes.BulkItem.SKIPPED;
+            session.update(SET_ITEM_STATE, state.ordinal(), job, item.seq());
+        }
+        return items.size();
+    }
+
+    private static List<Item> next(JdbcSession session, long job, int count) throws SQLException {
+        return session.prepare(NEXT, job, count)
+                .list(row -> new Item(row.getInt("seq"), row.getLong("task_id"), row.getInt("lease_epoch")));
     }
 
     private record Requester(Actor actor, String reason) {}
@@ -296,7 +307,7 @@ public final class MySqlBulkStore implements BulkStore {
                         row.getInt("per_second"),
                         row.getBoolean("canary")),
                 BulkJob.State.values()[row.getInt("status")],
-                progress(session, row.getLong("id")),
+                progress(session, row.getLong("id"), row.getInt("total")),
                 note(session, row),
                 row.instant("created_at")));
     }
@@ -309,9 +320,15 @@ public final class MySqlBulkStore implements BulkStore {
         return held.map(task -> Sentence.of("outcome.job-held", task)).orElse(NoteColumns.read(job, "note"));
     }
 
-    private static BulkJob.Progress progress(JdbcSession session, long job) throws SQLException {
+    /** Items are taken in their order, so the many that wait or are done need not be counted. */
+    private static BulkJob.Progress progress(JdbcSession session, long job, int total) throws SQLException {
         int[] counts = new int[5];
         session.prepare(COUNT, job).forEach(row -> counts[row.getInt("state")] = row.getInt("total"));
-        return new BulkJob.Progress(counts[0], counts[1], counts[2], counts[3], counts[4]);
+        int taken = next(session, job, 1).stream()
+                .mapToInt(item -> item.seq() - 1)
+                .findFirst()
+                .orElse(total);
+        return new BulkJob.Progress(
+                total - taken, counts[1], taken - counts[1] - counts[3] - counts[4], counts[3], counts[4]);
     }
 }

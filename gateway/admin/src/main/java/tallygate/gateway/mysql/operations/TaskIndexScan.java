@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -237,12 +238,24 @@ final class TaskIndexScan {
     }
 
     private List<TaskRow> lane(TaskStatus status, int lane, Position start, String end) throws SQLException {
-        return read(OperationsSql.BY_STATUS, status.code(), lane, start.at(), start.at(), start.id(), end);
+        return read(
+                AdminSql::tasksByDueTime,
+                OperationsSql.BY_STATUS,
+                status.code(),
+                lane,
+                start.at(),
+                start.at(),
+                start.id(),
+                end);
     }
 
     /** Reads the filtered tasks of an index range: one more than a page holds, to tell whether another page follows. */
     private List<TaskRow> read(String sql, Object... range) throws SQLException {
-        Params query = session.prepare(AdminSql.tasks(sql.formatted(String.join("", conditions))), range);
+        return read(AdminSql::tasks, sql, range);
+    }
+
+    private List<TaskRow> read(UnaryOperator<String> select, String sql, Object... range) throws SQLException {
+        Params query = session.prepare(select.apply(sql.formatted(String.join("", conditions))), range);
         return TaskRows.read(query.addAll(values.toArray()).addAll(search.limit() + 1));
     }
 

@@ -23,9 +23,9 @@ import tallygate.gateway.mysql.task.AdminSql;
 @Tag("full")
 class OperationsPlansTest {
     private static final Map<String, String> INDEX_OF = Map.of(
-            AdminSql.tasks(OperationsSql.BY_STATUS.formatted("")),
+            AdminSql.tasksByDueTime(OperationsSql.BY_STATUS.formatted("")),
             "k_due",
-            AdminSql.tasks(OperationsSql.BY_STATUS.formatted(" AND t.endpoint = ?")),
+            AdminSql.tasksByDueTime(OperationsSql.BY_STATUS.formatted(" AND t.endpoint = ?")),
             "k_due",
             OperationsSql.END_BY_STATUS,
             "k_due",
@@ -45,7 +45,7 @@ class OperationsPlansTest {
             "k_object");
 
     private static final Map<String, String> IN_TIME = Map.of(
-            AdminSql.tasks(OperationsSql.BY_STATUS.formatted(OperationsSql.IN_SPAN)),
+            AdminSql.tasksByDueTime(OperationsSql.BY_STATUS.formatted(OperationsSql.IN_SPAN)),
             "k_due",
             AdminSql.tasks(OperationsSql.BY_ARRIVAL.formatted(OperationsSql.IN_STATUS)),
             "PRIMARY");

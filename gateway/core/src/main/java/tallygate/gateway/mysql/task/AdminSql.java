@@ -81,6 +81,11 @@ public final class AdminSql {
         return MultiRowSql.of(COLUMNS + " WHERE t.biz_id IN ((…)) LIMIT " + limit, "?");
     }
 
+    /** For a range of due times. Without the hint, MariaDB reads a status and lane from its end for every page. */
+    public static String tasksByDueTime(String rest) {
+        return COLUMNS.replace("FROM async_task t\n", "FROM async_task t FORCE INDEX (k_due)\n") + rest;
+    }
+
     /** @param rest conditions and order with parameters, from constants of this package only */
     public static String tasks(String rest) {
         return COLUMNS + rest;
