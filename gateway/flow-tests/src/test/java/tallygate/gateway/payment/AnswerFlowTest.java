@@ -172,6 +172,7 @@ class AnswerFlowTest {
 
         assertThat(received()).isEqualTo(Map.of("A", 2200L));
         assertThat(order("A")).doesNotContain("not by delivery");
+        assertThat(gateway.get("/api/v1/payments").json().path("items")).hasSize(1);
     }
 
     @Test

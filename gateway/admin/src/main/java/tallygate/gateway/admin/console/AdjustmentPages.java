@@ -64,9 +64,10 @@ public final class AdjustmentPages {
     private AdminResponse form(AdminRequest call) {
         PageContext context = views.context(call);
         String order = call.query("orderId").orElse("");
-        Optional<LedgerRow> last = order.isEmpty()
-                ? Optional.empty()
-                : adjustments.entriesOf(order).reversed().stream().findFirst();
+        List<LedgerRow> entries = order.isEmpty() ? List.of() : adjustments.entriesOf(order);
+        Optional<LedgerRow> last = entries.reversed().stream().findFirst();
+        boolean holdsMoney =
+                entries.stream().mapToLong(entry -> entry.amount().minor()).sum() > 0;
         List<ConfigSummary.EndpointFact> endpoints = config.get().endpoints();
         String endpoint = endpoints.stream()
                 .filter(one -> last.map(LedgerRow::account).equals(Optional.of(one.account())))
@@ -95,7 +96,7 @@ public final class AdjustmentPages {
                                 .with(call.query("endpoint").orElse(endpoint)),
                         Field.preset(context.text("common.order"), "orderId", order),
                         Field.choice(context.text("field.kind"), "kind", kinds)
-                                .with(call.query("kind").orElse(last.isPresent() ? "refunded" : "paid")),
+                                .with(call.query("kind").orElse(holdsMoney ? "refunded" : "paid")),
                         Field.preset(
                                 context.text("adjust.amount"),
                                 "amount",

@@ -156,7 +156,7 @@ public final class MySqlPaymentList implements PaymentList {
 
     private static List<PaymentLine> lines(JdbcSession session, List<Hit> hits) throws SQLException {
         return new PaymentLineReader(session)
-                .read(hits.stream().distinct().toList()).stream()
+                .readForList(hits.stream().distinct().toList()).stream()
                         .sorted(Comparator.comparing(PaymentLine::time).reversed())
                         .toList();
     }

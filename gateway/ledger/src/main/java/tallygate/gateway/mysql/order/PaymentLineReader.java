@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.callback.Announcement;
@@ -90,6 +91,21 @@ final class PaymentLineReader {
 
     /** One line per payment, in the order of the hits. */
     List<PaymentLine> read(List<Hit> hits) throws SQLException {
+        return read(hits, _ -> true);
+    }
+
+    /** Leaves out a hand booking whose money a provider's payment has taken over, since that has a line of its own. */
+    List<PaymentLine> readForList(List<Hit> hits) throws SQLException {
+        return read(hits, payment -> !isReplacedElsewhere(payment));
+    }
+
+    /** A hand booking without a reference is a payment of its own, and reports nothing once it is replaced. */
+    private static boolean isReplacedElsewhere(Payment payment) {
+        return payment.facts().stream()
+                .allMatch(fact -> fact.isAdjustment() && fact.report().isEmpty());
+    }
+
+    private List<PaymentLine> read(List<Hit> hits, Predicate<Payment> isWanted) throws SQLException {
         Map<Id, List<Hit>> byPayment = hits.stream()
                 .collect(Collectors.groupingBy(
                         hit -> new Id(hit.account(), hit.storedId()), LinkedHashMap::new, Collectors.toList()));
@@ -106,7 +122,7 @@ final class PaymentLineReader {
             Payment payment = payments.get(id);
             if (payment == null || payment.entries().isEmpty()) {
                 lines.add(fromRows(own));
-            } else if (listed.add(payment)) {
+            } else if (isWanted.test(payment) && listed.add(payment)) {
                 lines.add(line(own.getFirst(), payment, tasks));
             }
         });
@@ -209,9 +225,7 @@ final class PaymentLineReader {
         if (payment.facts().stream().noneMatch(Fact::isAdjustment)) {
             return false;
         }
-        // A hand booking without a reference is a payment of its own, and reports nothing once it is replaced.
-        boolean isReplacedElsewhere = payment.facts().stream()
-                .allMatch(fact -> fact.isAdjustment() && fact.report().isEmpty());
+
         BiPredicate<EffectKey, Delivery> hasEnded = (key, delivery) -> payment.carrier(scope, key)
                 .flatMap(Payment.Carrier::task)
                 .map(tasks::get)
@@ -223,7 +237,7 @@ final class PaymentLineReader {
                                 .filter(Payment.Carrier::isLeftToOperator)
                                 .isPresent()
                         && hasEnded.test(EffectKey.parse(reversal.reverses()), Delivery.DELIVERED))
-                .anyMatch(reversal -> (isReplacedElsewhere && entry.equals(reversal))
+                .anyMatch(reversal -> (isReplacedElsewhere(payment) && entry.equals(reversal))
                         || payment.entries().stream()
                                 .filter(event -> event.order().equals(reversal.order())
                                         && event.amount().minor()
