@@ -692,4 +692,32 @@ class AnswerFlowTest {
                         .body())
                 .contains("7.00", "9.00");
     }
+
+    @Test
+    void aMovedPaymentIsListedAsDeliveredThoughItsFormerOrderWasResolvedByHand() throws Exception {
+        start("");
+        gateway.receiver()
+                .respond(
+                        "/orders",
+                        call -> StubReceiver.Reply.of(
+                                call.json().path("bizId").asText().equals("A") ? 422 : 204));
+        shop.intent("A", 1500);
+        gateway.advance(ofSeconds(10));
+        gateway.command("deliveries", "resolve", shop.task("intent_A"), "--reason", "typed");
+        gateway.command("ledger", "assign", "A", "B", "--reason", "wrong order");
+        gateway.advance(ofSeconds(10));
+        assertThat(gateway.get("/api/v1/payments").json().findValuesAsText("delivery"))
+                .containsExactly("failed");
+
+        gateway.command(
+                "deliveries",
+                "resolve",
+                gateway.column("SELECT id FROM async_task WHERE status = 3").getFirst(),
+                "--reason",
+                "typed");
+        gateway.advance(ofSeconds(10));
+
+        assertThat(gateway.get("/api/v1/payments").json().findValuesAsText("delivery"))
+                .containsExactly("delivered");
+    }
 }

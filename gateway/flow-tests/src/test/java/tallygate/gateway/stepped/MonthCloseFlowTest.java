@@ -587,6 +587,24 @@ class MonthCloseFlowTest {
     }
 
     @Test
+    void aBalanceThatAgreedAtClosingHadNothingUnexplained() throws Exception {
+        pay("A", 5000, "eur", 0);
+        upload("activity", ACTIVITY + charge("A", 50, "50.00,eur", 0));
+        upload("payouts", payout(49));
+        json(gateway.post(books("/balances"), "{\"currency\":\"EUR\",\"opening\":\"5\",\"closing\":\"5\"}"));
+        run();
+        json(gateway.post(books("/close"), "{}"));
+
+        json(gateway.post(books("/balances"), "{\"currency\":\"EUR\",\"opening\":\"5\",\"closing\":\"1\"}"));
+
+        assertThat(sheet("later"))
+                .filteredOn(line -> line.contains("Not explained"))
+                .singleElement()
+                .asString()
+                .contains("EUR,0.00,");
+    }
+
+    @Test
     void noPageAsksForTheStatementOfADayBeforeTheOpening() throws Exception {
         gateway.reload(CONFIG.formatted(", opened: " + first, "recover: never"));
         String earlier = "/books/shop?from=" + day(-60) + "&through=" + day(-50);

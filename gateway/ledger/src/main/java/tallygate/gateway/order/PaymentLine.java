@@ -1,9 +1,12 @@
 package tallygate.gateway.order;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import tallygate.callback.EffectKind;
+import tallygate.gateway.payment.query.LedgerRow.Delivery;
 import tallygate.gateway.task.TaskId;
 
 /**
@@ -31,6 +34,26 @@ public record PaymentLine(
     }
 
     public PaymentSummary summary() {
-        return PaymentSummary.of(movements);
+        return PaymentSummary.of(
+                movements.stream().map(this::withoutFormerHandWork).toList());
+    }
+
+    /** What a person has settled on a former order says nothing about how the money reached this one. */
+    private PaymentSummary.Movement withoutFormerHandWork(PaymentSummary.Movement movement) {
+        Map<String, Delivery> deliveries = new HashMap<>(movement.deliveries());
+        deliveries
+                .entrySet()
+                .removeIf(route -> route.getValue() == Delivery.RESOLVED
+                        && !movement.order().equals(order)
+                        && movements.stream()
+                                .anyMatch(other -> other.order().equals(order)
+                                        && other.deliveries().containsKey(route.getKey())));
+        return new PaymentSummary.Movement(
+                movement.time(),
+                movement.kind(),
+                movement.amount(),
+                movement.order(),
+                deliveries,
+                movement.isDamaged());
     }
 }

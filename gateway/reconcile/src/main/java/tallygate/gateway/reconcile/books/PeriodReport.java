@@ -149,8 +149,18 @@ public record PeriodReport(
                 .map(key -> new Change(
                         key.substring(0, key.indexOf(' ')),
                         key.substring(key.indexOf(' ') + 1),
-                        Optional.ofNullable(then.get(key)),
-                        Optional.ofNullable(now.get(key))))
+                        total(then, key),
+                        total(now, key)))
                 .toList();
+    }
+
+    /** Totals have no line for what is unexplained if both balances are known and agree. */
+    private static Optional<BigDecimal> total(Map<String, BigDecimal> totals, String key) {
+        boolean isZero = key.endsWith(".unexplained")
+                && Stream.of(".opening", ".closing")
+                        .allMatch(balance -> totals.containsKey(key.replace(".unexplained", balance)));
+        return Optional.ofNullable(totals.get(key))
+                .or(() -> Optional.of(Amounts.scaled(BigDecimal.ZERO, key.substring(0, key.indexOf(' '))))
+                        .filter(_ -> isZero));
     }
 }
