@@ -66,7 +66,7 @@ public final class MySqlBulkStore implements BulkStore {
 
     private static final String COUNT = """
         SELECT state, COUNT(*) AS total FROM bulk_item FORCE INDEX (k_state)
-         WHERE job_id = ? AND state IN ({item.sent}, {item.failed}, {item.skipped}) GROUP BY state
+         WHERE job_id = ? AND state IN ({item.sent}, {item.failed}, {item.skipped}) AND seq <= ? GROUP BY state
         """;
 
     private static final String START = """
@@ -322,12 +322,13 @@ public final class MySqlBulkStore implements BulkStore {
 
     /** Items are taken in their order, so the many that wait or are done need not be counted. */
     private static BulkJob.Progress progress(JdbcSession session, long job, int total) throws SQLException {
-        int[] counts = new int[5];
-        session.prepare(COUNT, job).forEach(row -> counts[row.getInt("state")] = row.getInt("total"));
         int taken = next(session, job, 1).stream()
                 .mapToInt(item -> item.seq() - 1)
                 .findFirst()
                 .orElse(total);
+        // An item that is sent between the two reads must not count as done.
+        int[] counts = new int[5];
+        session.prepare(COUNT, job, taken).forEach(row -> counts[row.getInt("state")] = row.getInt("total"));
         return new BulkJob.Progress(
                 total - taken, counts[1], taken - counts[1] - counts[3] - counts[4], counts[3], counts[4]);
     }

@@ -225,7 +225,6 @@ final class PaymentLineReader {
         if (payment.facts().stream().noneMatch(Fact::isAdjustment)) {
             return false;
         }
-
         BiPredicate<EffectKey, Delivery> hasEnded = (key, delivery) -> payment.carrier(scope, key)
                 .flatMap(Payment.Carrier::task)
                 .map(tasks::get)
