@@ -1,5 +1,7 @@
 package tallygate.gateway.node;
 
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -8,6 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
+import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.alert.Alerts;
 
 /** Reports configuration differences between live nodes. */
@@ -17,10 +20,15 @@ final class ConfigDrift {
     private static final String SUBJECT = "configuration";
 
     private final Alerts alerts;
+    private final MeterRegistry meters;
     private volatile Map<String, String> others = Map.of();
 
-    ConfigDrift(Alerts alerts) {
+    /** How many webhooks this node had rejected when the configurations were last equal. */
+    private double rejectedBefore;
+
+    ConfigDrift(Alerts alerts, MeterRegistry meters) {
         this.alerts = alerts;
+        this.meters = meters;
     }
 
     /**
@@ -52,7 +60,11 @@ final class ConfigDrift {
             }
         }
         others = Map.copyOf(differing);
+        double rejected = meters.find("tallygate.callbacks").tag("answer", "refused").counters().stream()
+                .mapToDouble(Counter::count)
+                .sum();
         if (differing.isEmpty()) {
+            rejectedBefore = rejected;
             alerts.resolve(AlertKind.CONFIG_DRIFT, SUBJECT);
             return;
         }
@@ -69,7 +81,9 @@ final class ConfigDrift {
                 Alert.Severity.WARNING,
                 "The nodes on this database have different configurations. Finish the rollout, or stop the node that"
                         + " does not belong here.",
-                Map.of("nodes", names)));
+                rejected > rejectedBefore
+                        ? Map.of("nodes", names, "node", ProcessInfo.nodeName(), AlertWording.REASON, "rejects")
+                        : Map.of("nodes", names)));
     }
 
     int nodes() {

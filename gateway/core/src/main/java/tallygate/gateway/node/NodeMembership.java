@@ -63,7 +63,7 @@ public final class NodeMembership implements AutoCloseable {
         this.registration = registration;
         this.clock = runtime.clock();
         this.lanes = new RouteLoadReader(runtime.meters());
-        this.drift = new ConfigDrift(runtime.alerts());
+        this.drift = new ConfigDrift(runtime.alerts(), runtime.meters());
         this.listener = listener;
         this.database = database;
         this.heartbeat = runtime.newScheduler().define("node-heartbeat", HEARTBEAT_INTERVAL, this::run);

@@ -2,6 +2,7 @@ package tallygate.gateway.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -9,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import tallygate.gateway.ingest.RecordingAlerts;
 
 class ConfigDriftTest {
-    private final ConfigDrift drift = new ConfigDrift(new RecordingAlerts());
+    private final ConfigDrift drift = new ConfigDrift(new RecordingAlerts(), new SimpleMeterRegistry());
 
     private static NodeStore.NodeRow node(int number, String digest, boolean isAlive) {
         Instant now = Instant.parse("2026-11-30T12:00:00Z");

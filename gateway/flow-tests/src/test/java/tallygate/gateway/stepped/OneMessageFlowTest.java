@@ -11,6 +11,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One cause sends one message on two nodes, and only its end sends the resolution. */
 @Tag("slow")
@@ -153,5 +155,24 @@ class OneMessageFlowTest {
         assertThat(gateway.get("/api/v1/alerts").body()).contains("saga-dead-letter");
         assertThat(sent("alerts")).singleElement().asString().contains("C-1");
         assertThat(sent("resolved")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRolloutIsToldEarlyOnlyIfANodeRejectsWebhooks(boolean lacksSecret) throws Exception {
+        gateway.writeConfig(CONFIG.replace("/orders/two", "/orders/new"));
+        SteppedNode other = gateway.addNode();
+        for (int minute = 0; minute < 7; minute++) {
+            pay("one", "A-" + minute);
+            if (lacksSecret) {
+                gateway.stripe(other, "one", gateway.payment("A-" + minute, 5000), "whsec_rolled");
+            }
+            pass(60);
+        }
+        assertThat(kinds("alerts")).isEqualTo(lacksSecret ? List.of("config-drift") : List.of());
+
+        pass(9 * 60);
+        assertThat(kinds("alerts")).containsExactly("config-drift");
+        assertThat(sent("alerts").toString().contains("rejects webhooks")).isEqualTo(lacksSecret);
     }
 }

@@ -74,7 +74,7 @@ public enum AlertKind {
     CLOCK_STOPS_WORK(IncidentKind.NONE, Runbook.NODES, AlertProblem.NODE),
     LANE_ORDER_UNKNOWN(IncidentKind.NONE, Runbook.NODES, AlertProblem.SETUP),
     /** Configurations differ during every rollout. */
-    CONFIG_DRIFT(IncidentKind.NONE, Runbook.NODES, AlertProblem.SETUP, Duration.ofMinutes(5)),
+    CONFIG_DRIFT(IncidentKind.NONE, Runbook.NODES, AlertProblem.SETUP, Duration.ofMinutes(15)),
     ALERTS_NOT_DELIVERED(IncidentKind.NONE, Runbook.NODES, AlertProblem.SETUP),
     TEST(IncidentKind.NONE, Runbook.NODES, AlertProblem.NONE),
     STATE_UNEXPLAINED(IncidentKind.NONE, Runbook.INTEGRITY, AlertProblem.INTEGRITY),

@@ -14,9 +14,11 @@ import java.util.function.Predicate;
 public interface AlertLedger {
     /** An alert with the time since it was raised or sent. */
     record Aged(Alert alert, Duration age) {
-        /** Whether it has lasted as long as its kind must. */
+        /** Whether it has lasted as long as its kind must. A rollout gets only five minutes if a node rejects webhooks. */
         boolean isRipe() {
-            return !alert.is(kind -> age.compareTo(kind.minAge()) < 0);
+            boolean isHarmful =
+                    alert.is(AlertKind.CONFIG_DRIFT) && alert.facts().containsKey(AlertWording.REASON);
+            return isHarmful ? age.toMinutes() >= 5 : !alert.is(kind -> age.compareTo(kind.minAge()) < 0);
         }
 
         Instant since(Instant now) {
