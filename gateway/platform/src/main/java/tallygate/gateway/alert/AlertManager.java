@@ -116,7 +116,6 @@ public final class AlertManager implements Alerts {
             String host = participants.get(alert.subject());
             return host != null && receivers.containsValue(host) ? alert.withFact(AlertWording.RECEIVER, host) : alert;
         }
-
         String host = receivers.get(alert.facts().getOrDefault("route", alert.subject()));
         boolean isOfRoute = alert.is(kind -> kind.isOfFailures()
                 || (kind.incident() == IncidentKind.NOT_DELIVERED && kind.runbook() != AlertKind.Runbook.SAGAS));
@@ -240,12 +239,13 @@ public final class AlertManager implements Alerts {
     public void round() throws InterruptedException {
         takeNextChannels();
         Optional<ClusterAlertCoordinator> cluster = shared;
-        boolean hasRole = cluster.map(ClusterAlertCoordinator::hasRole).orElse(false);
+        boolean speaksForAll =
+                cluster.map(ClusterAlertCoordinator::sharesSendersView).orElse(false);
         List<Aged> own;
         synchronized (open) {
             own = open.values().stream()
                     .map(each -> new Aged(
-                            hasRole ? each.alert() : asOfThisNode(each.alert()),
+                            speaksForAll ? each.alert() : asOfThisNode(each.alert()),
                             Duration.ofNanos(nanos.getAsLong() - each.sinceNanos())))
                     .toList();
         }
@@ -281,6 +281,7 @@ public final class AlertManager implements Alerts {
                 });
             } else {
                 notifier.standBy(all);
+                cluster.ifPresent(found -> found.assumeTold(channel, now));
             }
             notifier.reportTo(this, all);
         }

@@ -32,7 +32,6 @@ public enum AlertProblem {
         if (alert.is(AlertKind.JOB_STALE) && !alert.fact(AlertWording.ERROR).isEmpty()) {
             return Optional.of(DATABASE);
         }
-
         boolean isUp = !alert.fact(AlertWording.SUCCEEDING).isEmpty() || alert.is(AlertKind.DELIVERY_FAILING);
         return alert.knownKind().map(kind -> switch (FaultCause.of(alert).type()) {
             case CLOCK -> NODE;

@@ -61,8 +61,7 @@ final class ChannelNotifier {
     private static Counter counter(MeterRegistry meters, String channel, String result) {
         return Counter.builder("tallygate.alert.messages")
                 .description("Messages to alert channels.")
-                .tag("channel", channel)
-                .tag("result", result)
+                .tags("channel", channel, "result", result)
                 .register(meters);
     }
 

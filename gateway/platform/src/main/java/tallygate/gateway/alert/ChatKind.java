@@ -30,7 +30,7 @@ public enum ChatKind {
     SLACK {
         @Override
         ObjectNode body(String title, String text, String secret, Instant now) {
-            return object().put("text", text).put("mrkdwn", false);
+            return PlainJson.MAPPER.createObjectNode().put("text", text).put("mrkdwn", false);
         }
 
         @Override
@@ -60,7 +60,7 @@ public enum ChatKind {
     DINGTALK {
         @Override
         ObjectNode body(String title, String text, String secret, Instant now) {
-            ObjectNode body = object().put("msgtype", "markdown");
+            ObjectNode body = PlainJson.MAPPER.createObjectNode().put("msgtype", "markdown");
             body.putObject("markdown").put("title", title).put("text", text.replace("\n", "\n\n"));
             return body;
         }
@@ -94,7 +94,7 @@ public enum ChatKind {
     FEISHU {
         @Override
         ObjectNode body(String title, String text, String secret, Instant now) {
-            ObjectNode body = object().put("msg_type", "text");
+            ObjectNode body = PlainJson.MAPPER.createObjectNode().put("msg_type", "text");
             body.putObject("content").put("text", text);
             if (!secret.isEmpty()) {
                 String time = Long.toString(now.getEpochSecond());
@@ -138,7 +138,7 @@ public enum ChatKind {
 
         @Override
         ObjectNode body(String title, String text, String secret, Instant now) {
-            ObjectNode body = object().put("msgtype", "markdown");
+            ObjectNode body = PlainJson.MAPPER.createObjectNode().put("msgtype", "markdown");
             body.putObject("markdown").put("content", text);
             return body;
         }
@@ -219,10 +219,6 @@ public enum ChatKind {
         ArrayNode ids = PlainJson.MAPPER.createArrayNode();
         mentions.stream().filter(mention -> mention.type() == type).forEach(mention -> ids.add(mention.id()));
         return ids;
-    }
-
-    private static ObjectNode object() {
-        return PlainJson.MAPPER.createObjectNode();
     }
 
     private static boolean isZero(int status, byte[] response, String field) {

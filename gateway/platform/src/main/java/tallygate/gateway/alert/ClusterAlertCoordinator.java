@@ -48,6 +48,7 @@ final class ClusterAlertCoordinator {
     private boolean hasTried;
     private long readNanos;
     private boolean hasRole = true;
+    private boolean canOnlyRead;
 
     ClusterAlertCoordinator(AlertLedger ledger, LongSupplier nanos, Incidents incidents) {
         this.incidents = incidents;
@@ -83,14 +84,15 @@ final class ClusterAlertCoordinator {
         }
         hasTried = true;
         triedNanos = now;
-        cluster = save()
-                ? ledger.exchange(own.stream().map(this::marked).toList(), endedOrphans, incidents::isSent, isQuiet)
-                : Optional.empty();
+        List<Aged> marked = own.stream()
+                .map(one -> new Aged(incidents.marked(one.alert()), one.age()))
+                .toList();
+        cluster = save() ? ledger.exchange(marked, endedOrphans, incidents::isSent, isQuiet) : Optional.empty();
         endedOrphans = List.of();
-        cluster.map(AlertLedger.ClusterState::isLeader).or(ledger::isSender).ifPresent(isSender -> {
-            hasRole = isSender;
-            readNanos = nanos.getAsLong();
-        });
+        Optional<Boolean> role = cluster.map(AlertLedger.ClusterState::isLeader).or(ledger::isSender);
+        canOnlyRead = cluster.isEmpty() && role.isPresent();
+        hasRole = role.orElse(hasRole);
+        readNanos = role.isPresent() ? nanos.getAsLong() : readNanos;
         cluster.ifPresent(found -> {
             exchangedAt = Optional.of(found.now());
             exchangedNanos = nanos.getAsLong();
@@ -103,10 +105,6 @@ final class ClusterAlertCoordinator {
                     .map(alert -> alert.withFacts(Map.of()))
                     .toList();
         });
-    }
-
-    private Aged marked(Aged aged) {
-        return new Aged(incidents.marked(aged.alert()), aged.age());
     }
 
     private Stream<Aged> alertsOf(AlertLedger.ClusterState found) {
@@ -132,9 +130,22 @@ final class ClusterAlertCoordinator {
         return cluster.isPresent() && nanos.getAsLong() - settlingSinceNanos >= SETTLE_NANOS;
     }
 
-    /** As last read. */
-    boolean hasRole() {
-        return hasRole;
+    /** The sender's role as last read, or a database that refuses writes, which the sender will find too. */
+    boolean sharesSendersView() {
+        return hasRole || canOnlyRead;
+    }
+
+    /** The sender tells of a database that refuses writes, but cannot store that, and may be gone when it is resolved. */
+    void assumeTold(String channel, Instant now) {
+        for (TrackedIncident one : incidents.all()) {
+            if (canOnlyRead
+                    && one.isActive()
+                    && one.announcedAt != null
+                    && one.has(AlertKind.DATABASE_DOWN, "database")) {
+                one.recordSent(channel, one.latest().lead(), now);
+                unsavedIncidents.add(one);
+            }
+        }
     }
 
     boolean isSender() {

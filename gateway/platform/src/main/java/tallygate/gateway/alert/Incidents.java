@@ -120,7 +120,6 @@ public final class Incidents {
                 .forEach(aged -> place(aged, now));
         open().toList().forEach(incident -> incident.update(now, isComplete));
         open().forEach(this::joinIfMigrated);
-
         for (TrackedIncident incident : all) {
             if (incident.announcedAt == null
                     && (incident.isReopened

@@ -59,10 +59,6 @@ public final class MailAlertChannel implements AlertChannel {
             to = List.copyOf(to);
         }
 
-        boolean isTls() {
-            return "smtps".equals(server.getScheme());
-        }
-
         @Override
         public String toString() {
             return "Settings[" + name + "]";
@@ -172,12 +168,13 @@ public final class MailAlertChannel implements AlertChannel {
         if (!server.matches()) {
             throw new IllegalArgumentException("the mail URL has no host");
         }
-        int defaultPort = settings.isTls() ? TLS_PORT : SUBMISSION_PORT;
+        boolean isTls = "smtps".equals(settings.server().getScheme());
+        int defaultPort = isTls ? TLS_PORT : SUBMISSION_PORT;
         int port = server.group("port") == null ? defaultPort : Integer.parseInt(server.group("port"));
         Properties properties = new Properties();
         // Implicit TLS is an option of the smtp provider.
         String prefix = "mail.smtp.";
-        properties.setProperty(prefix + "ssl.enable", Boolean.toString(settings.isTls()));
+        properties.setProperty(prefix + "ssl.enable", Boolean.toString(isTls));
         properties.setProperty(prefix + "socketFactory.fallback", "false");
         properties.setProperty(prefix + "host", server.group("host"));
         properties.setProperty(prefix + "port", Integer.toString(port));
@@ -187,7 +184,7 @@ public final class MailAlertChannel implements AlertChannel {
         properties.setProperty(prefix + "sendpartial", "true");
         properties.setProperty(prefix + "ssl.checkserveridentity", "true");
         String login = server.group("login");
-        if (!settings.isTls()) {
+        if (!isTls) {
             properties.setProperty(prefix + "starttls.enable", "true");
             if (login != null || settings.requiresTls()) {
                 properties.setProperty(prefix + "starttls.required", "true");
