@@ -720,4 +720,38 @@ class AnswerFlowTest {
         assertThat(gateway.get("/api/v1/payments").json().findValuesAsText("delivery"))
                 .containsExactly("delivered");
     }
+
+    @Test
+    void anAcceptedEntryThatNoStatementListsIsNoLongerListedOnceItIsVoided() throws Exception {
+        start("");
+        shop.intent("A", 4500);
+        gateway.advance(ofSeconds(10));
+        LocalDate paid = LocalDate.ofInstant(gateway.now(), ZoneOffset.UTC);
+        gateway.execute("""
+            INSERT INTO discrepancy (kind, source, reference, statement, biz_id, detail, bill_day, status, resolved_by, resolved_at)
+            VALUES ('bank-miss', 'shop', 'paid:pi_A', 'statement', 'A', '', '%s', 2, 'finance', UTC_TIMESTAMP())
+            """.formatted(paid));
+        day = paid;
+        assertThat(books().path("accepted")).hasSize(1);
+
+        gateway.command("ledger", "void", shop.task("intent_A"), "--reason", "never paid");
+        gateway.advance(ofSeconds(10));
+
+        assertThat(books().path("accepted")).isEmpty();
+    }
+
+    @Test
+    void thePreviewOfAnUndoneAdjustmentShowsTheOneThatReplacedIt() throws Exception {
+        start("");
+        adjust("A", "--amount 31 --payment pi_A");
+        String typo = gateway.column("SELECT id FROM async_task").getFirst();
+        gateway.command("ledger", "void", typo, "--reason", "typo");
+        gateway.advance(ofSeconds(10));
+        adjust("A", "--amount 33 --payment pi_A");
+
+        console.signIn();
+        assertThat(console.get("/tasks/" + typo + "/correction?action=undo-void")
+                        .body())
+                .contains("31.00", "33.00");
+    }
 }

@@ -66,7 +66,10 @@ public final class Corrections {
                         .filter(entry -> correction instanceof Correction.Assign
                                 || task.fact().reports(entry.effect())
                                 || (correction instanceof Correction.UndoVoid
-                                        && typedInstead(task, before).anyMatch(entry.effect()::equals)))
+                                        && task.fact()
+                                                .report()
+                                                .filter(own -> own.effect().isSameKind(entry.effect()))
+                                                .isPresent()))
                         .toList();
         return new Correction.Preview(standing, added);
     }
@@ -247,9 +250,7 @@ public final class Corrections {
             return Optional.of("was replaced by the provider's event; name the task of that event instead");
         }
         boolean isVoided = payment.isVoided(task.event().id());
-        if (isVoided
-                && correction instanceof Correction.UndoVoid
-                && typedInstead(task, payment).anyMatch(effect -> effect.is(EffectKind.PAID))) {
+        if (isVoided && correction instanceof Correction.UndoVoid && isPaidByHandInstead(task, payment)) {
             return Optional.of(
                     "would count beside the amount that was entered by hand for its payment; void that adjustment"
                             + " first");
@@ -259,16 +260,20 @@ public final class Corrections {
                 : Optional.of("is already voided").filter(_ -> isVoided);
     }
 
-    /** The adjustments of the task's kind that count in its payment. One of them may be its corrected amount. */
-    private static Stream<EffectKey> typedInstead(PaymentTask task, Payment payment) {
+    /** Whether the provider's event reports a payment whose amount an operator has entered again. */
+    private static boolean isPaidByHandInstead(PaymentTask task, Payment payment) {
         Payment period = payment.periodOf(task.fact().paymentKey());
-        return task.fact().report().filter(_ -> !task.fact().isAdjustment()).stream()
+        return task
+                .fact()
+                .report()
+                .filter(own -> !task.fact().isAdjustment() && own.effect().is(EffectKind.PAID))
+                .stream()
                 .flatMap(own -> period.facts().stream()
                         .filter(fact -> fact.isAdjustment() && !fact.isVoided())
                         .flatMap(fact -> fact.report().stream())
                         .map(Report::effect)
-                        .filter(effect -> effect.isSameKind(own.effect()) && !effect.equals(own.effect())))
-                .filter(EntryRules.standing(period.entries())::containsKey);
+                        .filter(effect -> effect.is(EffectKind.PAID) && !effect.equals(own.effect())))
+                .anyMatch(EntryRules.standing(period.entries())::containsKey);
     }
 
     private static long now(JdbcSession session) throws SQLException {

@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import tallygate.callback.Sentence;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.payment.LedgerState;
@@ -99,25 +100,32 @@ public final class PeriodReports {
                 closing);
     }
 
-    /** Money that was accepted as missing is no difference once the ledger has it. */
+    /** What was accepted is no difference once the ledger has the missing money, or has voided the unlisted entry. */
     private List<DiscrepancyRow> accepted(Account account, Period period) {
         List<DiscrepancyRow> accepted = stores.reports().accepted(account.source(), period);
-        List<DiscrepancyRow> missing = accepted.stream()
-                .filter(row -> AdjustmentPlanner.acceptance(row).isPresent())
+        List<String> effects = accepted.stream()
+                .filter(row -> isMissing(row) || isUnlisted(row))
+                .map(row -> row.finding().reference())
                 .toList();
-        if (missing.isEmpty()) {
-            return accepted;
-        }
-        Map<String, LocalPayment> booked = stores.statements()
-                .byEffects(
-                        account.source(),
-                        missing.stream().map(row -> row.finding().reference()).toList());
-        Set<DiscrepancyRow> entered = missing.stream()
+        Map<String, LocalPayment> booked =
+                effects.isEmpty() ? Map.of() : stores.statements().byEffects(account.source(), effects);
+        return accepted.stream()
                 .filter(row -> Optional.ofNullable(booked.get(row.finding().reference()))
-                        .filter(local -> local.isEntered() && !local.isVoided())
-                        .isPresent())
-                .collect(Collectors.toSet());
-        return accepted.stream().filter(row -> !entered.contains(row)).toList();
+                        .filter(local -> local.isVoided() ? isUnlisted(row) : isMissing(row) && local.isEntered())
+                        .isEmpty())
+                .toList();
+    }
+
+    private static boolean isMissing(DiscrepancyRow row) {
+        return AdjustmentPlanner.acceptance(row).isPresent();
+    }
+
+    private static boolean isUnlisted(DiscrepancyRow row) {
+        return DiscrepancyKind.of(row.finding().kind())
+                .filter(
+                        List.of(DiscrepancyKind.BANK_MISS, DiscrepancyKind.REFUND_MISS, DiscrepancyKind.STATUS_OVER)
+                                ::contains)
+                .isPresent();
     }
 
     /** The status of each day, without the period's figures. */
