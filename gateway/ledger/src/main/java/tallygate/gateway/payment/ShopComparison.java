@@ -281,12 +281,21 @@ public final class ShopComparison {
         return sums;
     }
 
+    /** A repeat of an event counts apart if it was typed in, since a person does not notice a duplicate as the shop does. */
     private List<String> had(ShopMovement movement) {
-        return payment.facts().stream()
+        List<String> events = payment.facts().stream()
                 .filter(movement::includes)
                 .map(Fact::eventId)
                 .filter(event -> told.get(event) == Told.HAS || told.get(event) == Told.MAY_HAVE)
                 .toList();
+        Stream<String> typedRepeats = members()
+                .filter(member -> member.decision() == DeliveryDecision.BY_HAND
+                        && events.contains(member.eventId())
+                        && members()
+                                .anyMatch(first -> first.eventId().equals(member.eventId())
+                                        && first.task().compareTo(member.task()) < 0))
+                .map(member -> member.eventId() + " " + member.task());
+        return Stream.concat(events.stream(), typedRepeats).toList();
     }
 
     private List<Entry> entries(ShopMovement movement) {
