@@ -34,7 +34,8 @@ final class BrokerSite extends Site {
         return switch (fault) {
             case AWAY -> "broker|Redis|Kafka";
             case HANGS -> "no result";
-            case THROWS -> "not ready";
+            // The consumer's words may name a customer, and init turns encryption on.
+            case THROWS -> "encrypted reason [0-9.]+, shown in the console";
             default -> REFUSED_ORDER;
         };
     }
