@@ -63,6 +63,7 @@ import tallygate.gateway.cli.warmup.WarmUpPlan;
 import tallygate.gateway.embedded.DataDirLock;
 import tallygate.gateway.embedded.EmbeddedException;
 import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.mysql.encryption.Compression;
 import tallygate.gateway.node.ProcessInfo;
 import tallygate.gateway.runtime.DroppingAsyncAppender;
 import tallygate.gateway.runtime.JobScheduler;
@@ -110,7 +111,10 @@ final class ServerRunner {
         });
         Runtime.getRuntime().addShutdownHook(hook);
         try {
+            Compression.load();
             return serving.untilStopped();
+        } catch (UnsatisfiedLinkError e) {
+            return Terminal.fail(err, Exit.UNAVAILABLE, message("serve.native-library", e.getMessage()));
         } catch (EmbeddedException | UncheckedIOException | IOException e) {
             return Terminal.fail(err, Exit.UNAVAILABLE, e.getMessage());
         } finally {

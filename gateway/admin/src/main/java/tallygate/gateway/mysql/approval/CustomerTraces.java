@@ -66,7 +66,7 @@ final class CustomerTraces {
     private void addTerms(Row row) throws SQLException {
         Digests stored = Digests.of(row.getBytes("customer"));
         try {
-            for (String word : words(text(PayloadRows.CONTENT, row)).distinct().toList()) {
+            for (String word : words(text(PayloadRows::packed, row)).distinct().toList()) {
                 if ((word.contains("@") || word.length() >= ID_LENGTH_MIN)
                         && stored.values().contains(cipher.keys().customers().of(word, stored.key()))) {
                     terms.add(word);
@@ -80,7 +80,7 @@ final class CustomerTraces {
     /** Leaves out the customer's other payments, which are erased one by one. */
     List<Long> eventsWithoutOrder() throws SQLException {
         List<Long> events = new ArrayList<>();
-        for (long id : search(PayloadRows.CONTENT, WITHOUT_ORDER)) {
+        for (long id : search(PayloadRows::packed, WITHOUT_ORDER)) {
             Set<TaskId> related = CustomerIndex.tasksOfPayment(session, new TaskId(id));
             if (Batches.list(session, WITH_ORDER_OR_MONEY, related, row -> row.getLong("id"))
                     .isEmpty()) {
@@ -92,15 +92,15 @@ final class CustomerTraces {
 
     /** Those that have not become tasks. */
     List<Long> rejectedRequests() throws SQLException {
-        return search(MySqlRejectedStore.CONTENT, REJECTED);
+        return search(MySqlRejectedStore.CONTENT::content, REJECTED);
     }
 
-    private List<Long> search(ContentColumn column, String pageQuery) throws SQLException {
+    private List<Long> search(ContentColumn.Reader content, String pageQuery) throws SQLException {
         List<Long> found = new ArrayList<>();
         List<Long> page = List.of(Long.MIN_VALUE);
         while (!terms.isEmpty() && !page.isEmpty()) {
             page = session.prepare(pageQuery, page.getLast(), PAGE).list(row -> {
-                String text = text(column, row);
+                String text = text(content, row);
                 if (terms.stream().anyMatch(text::contains) && words(text).anyMatch(terms::contains)) {
                     found.add(row.getLong("id"));
                 }
@@ -111,9 +111,9 @@ final class CustomerTraces {
     }
 
     /** Empty if the row cannot be decrypted, in which case nobody else can read it either. */
-    private String text(ContentColumn column, Row row) throws SQLException {
+    private String text(ContentColumn.Reader content, Row row) throws SQLException {
         try {
-            return Customer.normalise(new String(column.content(row, cipher), UTF_8))
+            return Customer.normalise(new String(content.read(row, cipher), UTF_8))
                     .replace("%40", "@")
                     .replace("%2b", "+");
         } catch (UnreadableException _) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import tallygate.callback.Sentence;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.mysql.encryption.Compression;
 import tallygate.gateway.mysql.encryption.ContentColumn;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -30,9 +31,9 @@ final class EditPayloadHandler extends ActionHandler<EditPayload> {
             "SELECT content, payload_key, content_digest FROM payload_draft WHERE approval_id = ?";
     private static final String SET_CONTENT =
             "UPDATE async_task SET content = ?, updated_at = UTC_TIMESTAMP(3) WHERE id = ? AND payload_key = 0";
-    private static final String SET_CIPHERTEXT = """
+    private static final String SET_PACKED = """
         UPDATE async_task
-           SET payload = ?, payload_key = ?, content = NULL, request_target = NULL, request_headers = NULL,
+           SET payload = ?, payload_key = ?, compression = ?, content = NULL, request_target = NULL, request_headers = NULL,
                updated_at = UTC_TIMESTAMP(3)
          WHERE id = ?
         """;
@@ -132,17 +133,18 @@ final class EditPayloadHandler extends ActionHandler<EditPayload> {
     }
 
     private void store(JdbcSession session, LockedTask locked, byte[] content) throws SQLException {
-        if (!cipher.isEnabled() && locked.binding().key() == 0) {
+        if (!cipher.isEnabled() && !locked.binding().isPacked()) {
             session.update(SET_CONTENT, content, locked.binding().id());
             return;
         }
         PayloadCipher.Ciphertext ciphertext = cipher.encrypt(
-                PayloadCipher.pack(locked.content().request(), Optional.of(content)),
+                Compression.zstd(PayloadCipher.pack(locked.content().request(), Optional.of(content))),
                 locked.binding().aad());
         session.update(
-                SET_CIPHERTEXT,
+                SET_PACKED,
                 ciphertext.bytes(),
                 ciphertext.key(),
+                Compression.ZSTD,
                 locked.binding().id());
     }
 }

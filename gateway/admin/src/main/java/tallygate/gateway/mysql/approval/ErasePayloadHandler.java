@@ -40,7 +40,7 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
         """;
     private static final String KEEP_OWN_EVENT = """
         UPDATE async_task
-           SET payload = ?, payload_key = ?, content = NULL, request_target = NULL, request_headers = NULL,
+           SET payload = ?, payload_key = ?, compression = 0, content = NULL, request_target = NULL, request_headers = NULL,
                payment_flags = payment_flags | ?, updated_at = UTC_TIMESTAMP(3)
          WHERE id = ?
         """;

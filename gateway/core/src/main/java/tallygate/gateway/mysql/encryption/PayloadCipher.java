@@ -119,10 +119,13 @@ public final class PayloadCipher {
         return pack(request, Optional.of(content.content()).filter(bytes -> !Arrays.equals(bytes, request.body())));
     }
 
+    /** @throws IllegalArgumentException if the bytes are damaged */
     public static TaskContent unpack(byte[] packed) {
-        ByteBuffer in = ByteBuffer.wrap(packed);
-        boolean hasContent = in.get() == 1;
-        int length = in.getInt();
+        int length = packed.length < 5 ? -1 : ByteBuffer.wrap(packed).getInt(1);
+        if (length < 0 || length > packed.length - 5) {
+            throw new IllegalArgumentException("its length is damaged");
+        }
+        boolean hasContent = packed[0] == 1;
         RawRequest request = RequestBytes.whole(Arrays.copyOfRange(packed, 5, 5 + length));
         byte[] content = Arrays.copyOfRange(packed, 5 + length, packed.length);
         return new TaskContent(request, hasContent ? content : request.body());

@@ -11,12 +11,18 @@ import tallygate.gateway.mysql.jdbc.RowValues;
 import tallygate.gateway.task.TaskContent;
 import tallygate.signature.RawRequest;
 
-/** Reads the stored request and content of a task, decrypting them where needed. */
+/** Reads the stored request and content of a task, decrypting and decompressing them where needed. */
 public final class PayloadRows {
     /** The columns that {@link #read} needs, in its order. */
     public static final String COLUMNS = """
         request_method, request_scheme, request_authority, request_target, request_headers, remote_address, payload, content,
-        source, event_id, biz_id, amount_minor, currency, payload_key\
+        source, event_id, biz_id, amount_minor, currency, payload_key, compression\
+        """;
+
+    /** For an UPDATE that makes a task due again, whose payload may have been emptied. */
+    public static final String REFILL = """
+        payload_key = IF(payload IS NULL, 0, payload_key), compression = IF(payload IS NULL, 0, compression),
+        payload = COALESCE(payload, '{}')\
         """;
 
     public static final ContentColumn CONTENT = new ContentColumn(
@@ -27,8 +33,8 @@ public final class PayloadRows {
                     .aad(),
             new ContentColumn.Scan("id, " + COLUMNS, "async_task t FORCE INDEX (PRIMARY)", "t.id"),
             new ContentColumn.Plain(
-                    (row, cipher) -> PayloadCipher.pack(
-                            read(row, row.getLong("id"), cipher).content()),
+                    (row, cipher) ->
+                            row.getInt("compression") == Compression.NONE ? packed(row, cipher) : row.bytes("payload"),
                     List.of("content", "request_target", "request_headers")));
 
     private PayloadRows() {}
@@ -41,9 +47,19 @@ public final class PayloadRows {
         return new Payload(binding, content(row.results(), row.position("request_method"), binding, cipher));
     }
 
-    /** A task's id, associated data and payload key. */
-    public record RowBinding(long id, byte[] aad, int key) {
-        /** Reads six consecutive columns: source, event_id, biz_id, amount_minor, currency, payload_key. */
+    /** The request and content of a row that has {@code id} and {@link #COLUMNS}, as one uncompressed value. */
+    public static byte[] packed(Row row, PayloadCipher cipher) throws SQLException, UnreadableException {
+        return PayloadCipher.pack(read(row, row.getLong("id"), cipher).content());
+    }
+
+    /** A task's id, associated data, payload key and {@link Compression}. */
+    public record RowBinding(long id, byte[] aad, int key, int compression) {
+        /** Whether {@code payload} holds target, headers, body and content together. */
+        public boolean isPacked() {
+            return key != 0 || compression != Compression.NONE;
+        }
+
+        /** Reads seven consecutive columns: source, event_id, biz_id, amount_minor, currency, payload_key, compression. */
         public static RowBinding read(ResultSet row, long id, int first) throws SQLException {
             byte[] aad = PayloadCipher.taskAad(
                     id,
@@ -53,7 +69,7 @@ public final class PayloadRows {
                             RowValues.bytes(row, first + 2),
                             RowValues.amount(row, first + 3),
                             row.getString(first + 4)));
-            return new RowBinding(id, aad, row.getInt(first + 5));
+            return new RowBinding(id, aad, row.getInt(first + 5), row.getInt(first + 6));
         }
     }
 
@@ -61,12 +77,12 @@ public final class PayloadRows {
     public static TaskContent content(ResultSet row, int first, RowBinding binding, PayloadCipher cipher)
             throws SQLException, UnreadableException {
         byte[] payload = RowValues.bytes(row, first + 6);
-        if (binding.key() != 0) {
-            return PayloadCipher.unpack(
-                    cipher.decrypt(new PayloadCipher.Ciphertext(binding.key(), payload), binding.aad()));
-        }
-        byte @Nullable [] content = row.getBytes(first + 7);
         try {
+            if (binding.isPacked()) {
+                byte[] stored = cipher.decrypt(new PayloadCipher.Ciphertext(binding.key(), payload), binding.aad());
+                return PayloadCipher.unpack(Compression.decompress(binding.compression(), stored));
+            }
+            byte @Nullable [] content = row.getBytes(first + 7);
             return new TaskContent(request(row, first, payload), content == null ? payload : content);
         } catch (IllegalArgumentException e) {
             throw new UnreadableException(Sentence.of("outcome.request-unreadable", e));

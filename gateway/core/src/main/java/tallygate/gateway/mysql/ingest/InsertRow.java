@@ -1,5 +1,6 @@
 package tallygate.gateway.mysql.ingest;
 
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.Sentence;
+import tallygate.gateway.mysql.encryption.Compression;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.encryption.RequestBytes;
@@ -168,13 +170,7 @@ public record InsertRow(
         var stored = ErrorColumns.of(error);
         to.addOrNull(stored.textOrNull()).addOrNull(stored.sentence());
         bindArrival(to);
-        if (cipher.isEnabled()) {
-            bindEncrypted(to, cipher, overlong);
-        } else {
-            bindRequest(to);
-            to.addBlob(isContentTheBody() ? null : event.content());
-            to.addOrNull(overlong.bytes()).add(0);
-        }
+        bindPayload(to, cipher, overlong);
         bindPayment(to);
         to.addBlob(
                 task.payment().booking().awaitsBooking()
@@ -221,10 +217,28 @@ public record InsertRow(
                 .addBytes(request.authority());
     }
 
-    /** Binds target, headers, body and content as one ciphertext in the body column. */
-    private void bindEncrypted(Params to, PayloadCipher cipher, LongIds overlong) throws SQLException {
+    /** What is compressed or encrypted has target, headers, body and content together in the body's column. */
+    private void bindPayload(Params to, PayloadCipher cipher, LongIds overlong) throws SQLException {
         RawRequest request = task.request();
-        byte[] aad = PayloadCipher.taskAad(
+        Optional<byte[]> content =
+                isContentTheBody() ? Optional.empty() : Optional.of(task.event().content());
+        Compression.Stored packed = Compression.compress(PayloadCipher.pack(request, content));
+        boolean isPacked = cipher.isEnabled() || packed.code() != Compression.NONE;
+        PayloadCipher.Ciphertext payload = cipher.isEnabled()
+                ? cipher.encrypt(packed.bytes(), aad())
+                : new PayloadCipher.Ciphertext(0, isPacked ? packed.bytes() : request.body());
+        to.addBlob(isPacked ? null : request.target().getBytes(StandardCharsets.UTF_8))
+                .addBlob(isPacked ? null : RequestBytes.headers(request.headers()))
+                .addBytes(request.remoteAddress())
+                .addBlob(payload.bytes())
+                .addBlob(isPacked ? null : content.orElse(null))
+                .addOrNull(overlong.bytes())
+                .add(payload.key())
+                .add(packed.code());
+    }
+
+    private byte[] aad() {
+        return PayloadCipher.taskAad(
                 id.value(),
                 IdColumns.column(task.source()),
                 IdColumns.column(task.event().eventId()),
@@ -232,23 +246,5 @@ public record InsertRow(
                         IdColumns.column(task.event().bizId()),
                         task.event().amountMinor(),
                         task.event().currency()));
-        Optional<byte[]> content =
-                isContentTheBody() ? Optional.empty() : Optional.of(task.event().content());
-        PayloadCipher.Ciphertext sealed = cipher.encrypt(PayloadCipher.pack(request, content), aad);
-        to.addOrNull((byte[]) null)
-                .addOrNull((byte[]) null)
-                .addBytes(request.remoteAddress())
-                .addBlob(sealed.bytes())
-                .addOrNull((byte[]) null)
-                .addOrNull(overlong.bytes())
-                .add(sealed.key());
-    }
-
-    private void bindRequest(Params to) throws SQLException {
-        RawRequest request = task.request();
-        to.addBytes(request.target())
-                .addBlob(RequestBytes.headers(request.headers()))
-                .addBytes(request.remoteAddress())
-                .addBlob(request.body());
     }
 }

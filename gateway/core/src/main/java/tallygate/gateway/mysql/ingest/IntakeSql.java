@@ -11,13 +11,13 @@ public final class IntakeSql {
                amount_minor, currency, occurred_at, content_digest, effect_key, status, attempts,
                next_retry_time, lease_owner, lease_epoch, wait_reason, last_error, last_error_sentence, created_at, updated_at,
                request_method, request_scheme, request_authority, request_target, request_headers, remote_address,
-               payload, content, overlong, payload_key, payment_flags, payment_facts, payment_ref, link_due,
+               payload, content, overlong, payload_key, compression, payment_flags, payment_facts, payment_ref, link_due,
                padding, customer)
         VALUES (…)
             ON DUPLICATE KEY UPDATE id = id
         """, """
         (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, \
-        ?, ?, ?, ?, ?, UTC_TIMESTAMP(3), UTC_TIMESTAMP(3), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, \
+        ?, ?, ?, ?, ?, UTC_TIMESTAMP(3), UTC_TIMESTAMP(3), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, \
         UTC_TIMESTAMP(3) + INTERVAL ? SECOND, SPACE(?), ?)\
         """);
 

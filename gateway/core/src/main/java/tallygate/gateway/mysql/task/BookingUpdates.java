@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.encryption.PayloadRows;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.IdColumns;
@@ -52,10 +53,9 @@ public final class BookingUpdates {
     /** The new epoch keeps a late result of an earlier attempt from completing the task. */
     private static final MultiRowSql RESTART = MultiRowSql.fineGrained("""
         UPDATE async_task FORCE INDEX (PRIMARY)
-           SET retry_count = 0, crashes = 0, is_resend = FALSE, status_url = NULL, lease_epoch = lease_epoch + 1,
-               payload_key = IF(payload IS NULL, 0, payload_key), payload = COALESCE(payload, '{}')
+           SET retry_count = 0, crashes = 0, is_resend = FALSE, status_url = NULL, lease_epoch = lease_epoch + 1, %s
          WHERE id IN ((…))
-        """, "?");
+        """.formatted(PayloadRows.REFILL), "?");
 
     private static final MultiRowSql MARK_WITHDRAWN = MultiRowSql.fineGrained(
             "UPDATE async_task FORCE INDEX (PRIMARY) SET end_reason = {end.withdrawn}, end_epoch = lease_epoch WHERE"

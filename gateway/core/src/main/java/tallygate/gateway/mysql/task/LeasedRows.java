@@ -91,14 +91,15 @@ public final class LeasedRows {
     private static PayloadRows.RowBinding claimed(ResultSet row) throws SQLException {
         int key = row.getInt(31);
         if (key == 0) {
-            return new PayloadRows.RowBinding(row.getLong(1), NOTHING, 0);
+            return new PayloadRows.RowBinding(row.getLong(1), NOTHING, 0, row.getInt(36));
         }
         var business =
                 new PayloadCipher.BusinessFields(RowValues.bytes(row, 8), RowValues.amount(row, 13), row.getString(14));
         return new PayloadRows.RowBinding(
                 row.getLong(1),
                 PayloadCipher.taskAad(row.getLong(1), RowValues.bytes(row, 3), RowValues.bytes(row, 9), business),
-                key);
+                key,
+                row.getInt(36));
     }
 
     /** A damaged code must not stop the claim; it proves nothing about the last attempt. */

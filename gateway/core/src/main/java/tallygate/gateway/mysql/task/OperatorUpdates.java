@@ -5,6 +5,7 @@ import tallygate.callback.Cause;
 import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.encryption.PayloadRows;
 import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.task.NewTask;
@@ -51,11 +52,10 @@ public final class OperatorUpdates {
     /** An entry needs no payload. The new epoch keeps a late result of an earlier attempt from completing the task. */
     private static final String TAKE_BACK = """
         UPDATE async_task
-           SET %s, %s, end_reason = NULL, status_url = NULL, lease_epoch = lease_epoch + 1,
-               payload_key = IF(payload IS NULL, 0, payload_key), payload = COALESCE(payload, '{}')
+           SET %s, %s, end_reason = NULL, status_url = NULL, lease_epoch = lease_epoch + 1, %s
          WHERE id = ? AND %s AND status = {task.compensated} AND payment_flags & ({flag.awaits_booking} | {flag.ignored}) = 0
            AND NOT (end_reason <=> {end.withdrawn} AND end_epoch = lease_epoch)
-        """.formatted(RESTART, WorkSql.RECHECK, HAS_VERSION);
+        """.formatted(RESTART, WorkSql.RECHECK, PayloadRows.REFILL, HAS_VERSION);
 
     private static final String SKIP_BACKOFF = """
         UPDATE async_task

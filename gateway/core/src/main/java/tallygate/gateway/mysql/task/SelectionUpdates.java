@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.encryption.PayloadRows;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
@@ -47,11 +48,11 @@ public final class SelectionUpdates {
     private static final String SELECT = """
         UPDATE async_task
            SET status = {task.pending}, payment_flags = payment_flags & ~({flag.ignored} | {flag.not_selected}), retry_count = 0,
-               payload_key = IF(payload IS NULL, 0, payload_key), payload = COALESCE(payload, '{}'), end_reason = NULL,
+               %s, end_reason = NULL,
                route = ?, lane = IF(payment_flags & ({flag.original_format} | {flag.voided}) <> 0, %d, ?),
                next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND %s
-        """.formatted(LaneIds.BOOKING, IS_DECLINED);
+        """.formatted(PayloadRows.REFILL, LaneIds.BOOKING, IS_DECLINED);
 
     private SelectionUpdates() {}
 

@@ -27,7 +27,7 @@ public final class WorkSql {
                effect_of, amount_minor, currency, retry_count, attempts, crashes, created_at,
                TIMESTAMPDIFF(MICROSECOND, created_at, UTC_TIMESTAMP(3)), next_retry_time, request_method,
                request_scheme, request_authority, request_target, request_headers, remote_address, payload, content,
-               overlong, status_url, payload_key, payment_flags, payment_facts, last_outcome, suspect
+               overlong, status_url, payload_key, payment_flags, payment_facts, last_outcome, suspect, compression
           FROM async_task FORCE INDEX (k_due)
          WHERE status = ? AND lane = ? AND next_retry_time <= UTC_TIMESTAMP(3)
            AND next_retry_time >= CAST(? AS DATETIME(3))

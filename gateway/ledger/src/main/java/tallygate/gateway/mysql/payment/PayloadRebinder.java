@@ -25,7 +25,7 @@ import tallygate.gateway.runtime.StoreException;
  */
 final class PayloadRebinder {
     private static final MultiRowSql ENCRYPTED = MultiRowSql.of("""
-        SELECT id, source, event_id, biz_id, amount_minor, currency, payload_key, payload
+        SELECT id, source, event_id, biz_id, amount_minor, currency, payload_key, compression, payload
           FROM async_task FORCE INDEX (PRIMARY)
          WHERE id IN ((…)) AND payload_key <> 0 AND payload IS NOT NULL
            FOR UPDATE

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import tallygate.gateway.mysql.encryption.Compression;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -32,26 +33,28 @@ import tallygate.gateway.task.TaskId;
  */
 final class PaymentRows {
     private static final String SELECT =
-            "SELECT id, payment_key, part_of, state FROM payment FORCE INDEX (uk_key) WHERE payment_key IN ((…))";
+            "SELECT id, payment_key, part_of, state, compression FROM payment FORCE INDEX (uk_key) WHERE payment_key"
+                    + " IN ((…))";
     private static final String PAGE =
-            "SELECT id, payment_key, part_of, state FROM payment WHERE id > ? AND part_of IS NULL ORDER BY id LIMIT ?";
+            "SELECT id, payment_key, part_of, state, compression FROM payment WHERE id > ? AND part_of IS NULL ORDER"
+                    + " BY id LIMIT ?";
     private static final String LAST_ID = "SELECT COALESCE(MAX(id), 0) FROM payment";
     private static final String POINTERS = "SELECT payment_key FROM payment WHERE id > ? AND id <= ? AND part_of = ?";
     private static final int SEARCH_PAGE = 50_000;
     private static final MultiRowSql READ = MultiRowSql.of(SELECT, "?");
     private static final MultiRowSql LOCK = MultiRowSql.of(SELECT + " ORDER BY payment_key FOR UPDATE", "?");
     private static final MultiRowSql INSERT = MultiRowSql.fineGrained(
-            "INSERT INTO payment (payment_key, part_of, state) VALUES (…) ON DUPLICATE KEY UPDATE id = id",
-            "(?, ?, ?)");
+            "INSERT INTO payment (payment_key, part_of, state, compression) VALUES (…) ON DUPLICATE KEY UPDATE id = id",
+            "(?, ?, ?, ?)");
 
     /** By primary key, because a clash in the unique index would also lock the gap before it. */
     private static final MultiRowSql REPLACE = MultiRowSql.fineGrained("""
-        INSERT INTO payment (payment_key, part_of, state, id) VALUES (…)
-            ON DUPLICATE KEY UPDATE part_of = VALUES(part_of), state = VALUES(state)
-        """, "(?, ?, ?, ?)");
+        INSERT INTO payment (payment_key, part_of, state, compression, id) VALUES (…)
+            ON DUPLICATE KEY UPDATE part_of = VALUES(part_of), state = VALUES(state), compression = VALUES(compression)
+        """, "(?, ?, ?, ?, ?)");
 
     /** @param id 0 for a row that is not stored yet */
-    private record Stored(long id, String key, @Nullable String partOf, byte @Nullable [] state) {}
+    private record Stored(long id, String key, @Nullable String partOf, Compression.@Nullable Stored state) {}
 
     private final JdbcSession session;
     private final MultiRowSql select;
@@ -129,11 +132,12 @@ final class PaymentRows {
     }
 
     private Stored keep(Row found) throws SQLException {
+        byte @Nullable [] state = found.getBytes("state");
         var row = new Stored(
                 found.getLong("id"),
                 found.text("payment_key"),
                 found.has("part_of") ? found.text("part_of") : null,
-                found.getBytes("state"));
+                state == null ? null : new Compression.Stored(found.getInt("compression"), state));
         stored.put(row.key(), row);
         asked.add(row.key());
         return row;
@@ -175,7 +179,8 @@ final class PaymentRows {
         if (row.state() == null) {
             throw new IllegalArgumentException("the stored payment is missing");
         }
-        return PaymentCodec.decode(row.state());
+        return PaymentCodec.decode(
+                Compression.decompress(row.state().code(), row.state().bytes()));
     }
 
     /** The payment of any of its keys; empty if its row is damaged. */
@@ -205,7 +210,7 @@ final class PaymentRows {
      */
     void put(String root, SequencedMap<String, Payment> parts, Payment payment) {
         Payment after = log.append(root, parts, payment);
-        add(root, null, PaymentCodec.encode(after));
+        add(root, null, Compression.compress(PaymentCodec.encode(after)));
         if (after.logLength() > 0) {
             logged.add(root);
         }
@@ -219,7 +224,7 @@ final class PaymentRows {
         add(key, root, null);
     }
 
-    private void add(String key, @Nullable String partOf, byte @Nullable [] state) {
+    private void add(String key, @Nullable String partOf, Compression.@Nullable Stored state) {
         Stored old = stored.get(key);
         (old == null ? inserts : updates).add(new Stored(old == null ? 0 : old.id(), key, partOf, state));
     }
@@ -237,7 +242,8 @@ final class PaymentRows {
     private static void bind(Params to, Stored row) throws SQLException {
         to.addBlob(bytes(row.key()))
                 .addBlob(row.partOf() == null ? null : bytes(row.partOf()))
-                .addBlob(row.state());
+                .addBlob(row.state() == null ? null : row.state().bytes())
+                .add(row.state() == null ? Compression.NONE : row.state().code());
         if (row.id() != 0) {
             to.add(row.id());
         }
