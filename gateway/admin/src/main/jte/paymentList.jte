@@ -30,7 +30,7 @@
 <label><span>${context.text("order.environment")}</span><select name="test"><option value="false">${context.text("ledger.live")}</option><option value="true" selected="${isTest}">${context.text("ledger.test")}</option></select></label>
 <button class="main">${context.text("common.apply")}</button>
 </form>
-@if(found.lines().isEmpty())<div class="void"><h2>${context.text(found.next().isPresent() ? "tasks.no-matches-so-far" : text.isEmpty() && !isFiltered ? "payments.empty" : "payments.no-match")}</h2>@if(found.next().isPresent())<p>${context.text("payments.older-remain")}</p>@endif<p>${context.text(text.isEmpty() ? "payments.empty-hint" : "payments.no-match-hint")}</p>@if(!text.isEmpty() && !text.contains("@"))<p><a href="/tasks?q=${LocalUrls.encode(text)}">${context.text("payments.search-deliveries")}</a></p>@endif
+@if(found.lines().isEmpty())<div class="void"><h2>${context.text(found.next().isPresent() ? "tasks.no-matches-so-far" : text.isEmpty() && !isFiltered ? "payments.empty" : "payments.no-match")}</h2><p>${context.text(text.isEmpty() ? "payments.empty-hint" : "payments.no-match-hint")}</p>@if(!text.isEmpty() && !text.contains("@"))<p><a href="/tasks?q=${LocalUrls.encode(text)}">${context.text("payments.search-deliveries")}</a></p>@endif
 @template.askProvider(context, text, askable)</div>
 @else
 @if(found.lines().stream().noneMatch(line -> line.order().equals(text)))@template.askProvider(context, text, askable)@endif
@@ -48,6 +48,7 @@
 @endfor
 </tbody></table></div>
 @endif
+@if(found.lines().size() < PaymentListPages.ROWS && found.searchedBackTo().isPresent())<p class="note">${context.text("list.searched-back-to", context.minute(found.searchedBackTo().orElseThrow()))}</p>@endif
 @if(found.next().isPresent())<p class="in line end"><a class="button" rel="next" href="${filters.with("after", found.next().get().text()).address("/payments")}">${context.text(text.isEmpty() && !isFiltered ? "common.next-page" : "payments.search-older")}</a></p>@endif
 </section>
 @if(!events.isEmpty())<section class="card" aria-labelledby="events"><header><h2 id="events">${context.text("payments.customer-events")}</h2></header>@template.tasktable(context, events, false)</section>@endif

@@ -49,7 +49,7 @@
 @else
 @template.tasktable(context, list.tasks(), list.canPick(context) || list.canRelease(context))
 @endif
-@if(list.found().isBounded())<p class="note">${context.text("tasks.scan-limit")}</p>@endif
+@if(list.found().isBounded())<p class="note">${list.filters().get("orderPrefix").isEmpty() ? context.text("list.searched-back-to", context.minute(list.found().searchedBackTo().orElseThrow())) : context.text("tasks.scan-limit")}</p>@endif
 <div class="pages"><span class="line">@if(list.canRelease(context))<form id="picked" class="line" method="post" action="/tasks/release">@template.formFields(context)<label><span>${context.text("common.reason")}</span> <input name="reason" maxlength="1000" required></label><button>${context.text("tasks.release-selected")}</button></form>@endif@if(list.canPick(context))<form id="picked" method="post" action="/jobs">@template.formFields(context)<button>${context.text("tasks.retry-selected")}</button></form>
 <form method="post" action="/jobs">@template.filterFields(context, list.filters())<input type="hidden" name="match" value="all"><button>${context.text("tasks.retry-all-matching")}</button></form>@endif</span><span>${context.text("tasks.on-page", list.tasks().size())}</span>@if(list.hasBefore())<a class="button" href="${list.filters().listAddress(false)}">${context.text("tasks.first-page")}</a>@endif@if(list.found().next().isPresent())<a class="button" rel="next" href="${list.filters().with("after", list.found().next().get()).listAddress(false)}">${context.text("common.next-page")}</a>@endif</div>
 </section>

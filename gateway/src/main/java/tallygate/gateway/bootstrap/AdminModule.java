@@ -135,6 +135,7 @@ import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.BulkPlans;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.ReplayPlanner;
+import tallygate.gateway.operations.TimedScans;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.query.OrderLedger;
 import tallygate.gateway.reconcile.books.Coverage;
@@ -381,7 +382,8 @@ public final class AdminModule {
                 sagaAdmin(),
                 stores.discrepancies(),
                 orderQueries,
-                stores.rejectedPayments());
+                stores.rejectedPayments(),
+                new TimedScans(runtime.clock()));
         var taskPages = new TaskPages(
                 views,
                 operations,
@@ -397,9 +399,7 @@ public final class AdminModule {
         routes.addAll(taskPages.routes());
         routes.addAll(new DeliveryActions(stores.admin(), operations, tasks, stores.discrepancies()).routes());
         routes.addAll(payments.routes());
-        routes.addAll(
-                new PaymentListPages(views, stores.paymentList(), payments, asking, operations, taskPages::namesATask)
-                        .routes());
+        routes.addAll(new PaymentListPages(views, payments, asking, operations, taskPages::namesATask).routes());
         routes.addAll(asking.routes());
         routes.addAll(new OrderQueryPages(views, asking).routes());
         routes.addAll(new RequestPages(
@@ -415,7 +415,14 @@ public final class AdminModule {
         routes.addAll(new JobPages(views, plans(), jobs(), replays, stores.bulk(), routeStatus).routes());
         routes.addAll(replays.routes());
         routes.addAll(new DeliveryPages(
-                        views, operations, stores.admin(), plans(), replayPlanner, this::configSummary, mentions())
+                        views,
+                        operations,
+                        stores.admin(),
+                        plans(),
+                        replayPlanner,
+                        this::configSummary,
+                        mentions(),
+                        new TimedScans(runtime.clock()))
                 .routes());
         routes.addAll(new RejectedPayloadPages(views, stores.rejected(), stores.admin(), this::configSummary).routes());
         routes.addAll(new ConflictPages(views, operations).routes());

@@ -92,4 +92,8 @@ public record TaskSearch(
             throw new IllegalArgumentException("the page size must be 1..500, was " + limit);
         }
     }
+
+    TaskSearch page(Optional<String> cursor, int size) {
+        return new TaskSearch(text, sources, filter, span, cursor, size, isDeliveriesOnly);
+    }
 }

@@ -7,8 +7,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.Numbers;
 import tallygate.gateway.mysql.discrepancy.MySqlDiscrepancyStore;
@@ -32,9 +35,12 @@ import tallygate.gateway.mysql.payment.MySqlLedgerStore;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentList;
+import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.payment.query.LedgerStore.Cursor;
+import tallygate.gateway.payment.query.Period;
 import tallygate.gateway.payment.query.RebuildPreview;
+import tallygate.gateway.payment.query.VerifyCursor;
 import tallygate.gateway.task.TaskId;
 
 /** Search and totals in a ledger of more entries than one call reads. Costs are counted in rows read. */
@@ -139,16 +145,88 @@ class LargeLedgerTest {
         assertThat(found.next().isPresent()).isEqualTo(hasMore);
     }
 
-    @Test
-    void aFilterThatMatchesNothingStopsAndSaysThatOlderPaymentsRemain() {
+    private PaymentList.Found listCheaply(String state, String delivery) {
         var filter = new PaymentList.Filter(
-                Optional.of("charged-back"), Optional.empty(), Optional.empty(), Optional.empty());
+                Optional.ofNullable(state), Optional.ofNullable(delivery), Optional.empty(), Optional.empty());
         long before = rowsRead();
         PaymentList.Found found = payments.list(filter, false, Optional.empty(), 50);
+        assertThat(rowsRead() - before).isLessThan(ENTRIES / 10);
+        assertThat(found.next()).isEmpty();
+        return found;
+    }
 
-        assertThat(rowsRead() - before).isLessThan(ENTRIES / 3);
-        assertThat(found.lines()).isEmpty();
-        assertThat(found.next()).isPresent();
+    @ParameterizedTest
+    @CsvSource({
+        "charged-back, charged-back, -5",
+        "refunded, refunded, -5",
+        "authorised, authorised, 0",
+        "reversed, payment-reversed, -5",
+        "reversed, paid, -5"
+    })
+    void oneCallFindsARareStateBehindAllOtherPayments(String state, String kind, long minor) throws Exception {
+        assertThat(listCheaply(state, null).lines()).isEmpty();
+        gateway.execute("""
+            INSERT INTO ledger_entry (occurred_at, effect_key, account, provider, kind, delta_minor, currency, order_id, payment_id,
+                                      task_id, is_test, is_unverified, entered_at)
+            VALUES (UTC_TIMESTAMP() - INTERVAL 400 DAY, 'shop:%1$s:rare', 'shop', 'stripe', '%1$s', %2$d, 'EUR', 'Rare', 'pi_rare', 0, 0, 0, UTC_TIMESTAMP())
+            """.formatted(kind, minor));
+        try {
+            new MySqlLedgerStore(connection).checkSums(Period.ALWAYS);
+            assertThat(listCheaply(state, null).lines())
+                    .extracting(PaymentLine::order)
+                    .containsExactly("Rare");
+            summarise();
+            assertThat(listCheaply(state, null).lines())
+                    .extracting(PaymentLine::order)
+                    .containsExactly("Rare");
+        } finally {
+            gateway.execute("DELETE FROM ledger_entry WHERE order_id = 'Rare'");
+            new MySqlLedgerStore(connection).checkSums(Period.ALWAYS);
+            summarise();
+        }
+    }
+
+    @Test
+    void oneCallFindsAnOldPaymentWhoseDeliveryHasFailed() throws Exception {
+        payLate("Failed-A", 46, 47);
+        assertThat(listCheaply(null, "failed").lines()).isEmpty();
+
+        gateway.execute("UPDATE async_task SET status = 3 WHERE biz_id = 'Failed-A'");
+
+        assertThat(listCheaply(null, "failed").lines())
+                .extracting(PaymentLine::order)
+                .containsExactly("Failed-A");
+        assertThat(listCheaply(null, "pending").lines()).isEmpty();
+    }
+
+    private void payLate(String order, long minor, int hours) throws Exception {
+        long now = gateway.now().getEpochSecond();
+        gateway.stripe("shop", gateway.payment(order, minor).replace(":" + now, ":" + (now - hours * 3600L)));
+        gateway.runUntilIdle();
+    }
+
+    @Test
+    void whatWasEnteredLatelyIsFoundWithoutReadingOtherHours() throws Exception {
+        gateway.execute("UPDATE ledger_entry SET entered_at = occurred_at");
+        gateway.execute("UPDATE ledger_hour SET last_entered_at = '1970-01-01', refresh_at = UTC_TIMESTAMP()");
+        summarise();
+        var filter = new LedgerStore.Filter(
+                Instant.EPOCH,
+                gateway.now().minusSeconds(60),
+                List.of(),
+                "",
+                false,
+                new Period(gateway.now().minusSeconds(60), Period.ALWAYS.until()));
+        payLate("Lately-A", 47, 35);
+
+        for (int round = 0; round < 2; round++) {
+            long before = rowsRead();
+            assertThat(new MySqlLedgerStore(connection).page(filter, Optional.empty(), 50))
+                    .extracting(LedgerRow::order)
+                    .containsExactly("Lately-A");
+            assertThat(rowsRead() - before).isLessThan(ENTRIES / 10);
+            summarise();
+        }
     }
 
     @Test
@@ -197,17 +275,44 @@ class LargeLedgerTest {
                 .containsExactly("Late-A");
     }
 
-    @Test
-    void theBooksReadTheEntriesAndNeverASummary() throws Exception {
-        var ledger = new MySqlLedgerStore(connection);
-        List<LedgerStore.Sum> before = ledger.sums(Instant.EPOCH, gateway.now(), false);
-        String change = "UPDATE ledger_entry SET delta_minor = delta_minor + %d WHERE order_id = 'Web-500003'";
-        gateway.execute(change.formatted(1));
-        try {
-            assertThat(ledger.sums(Instant.EPOCH, gateway.now(), false)).isNotEqualTo(before);
-        } finally {
-            gateway.execute(change.formatted(-1));
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE ledger_entry SET delta_minor = delta_minor + 1 WHERE order_id = 'Web-500003'",
+                "UPDATE ledger_hour_sum SET total = total + 1 WHERE currency = 'JPY'",
+                "DELETE FROM ledger_hour_sum WHERE currency = 'JPY'",
+                "INSERT INTO ledger_hour_sum VALUES (450000, 0, 'shop', 'EUR', 'paid', 1, 5, 1)"
+            })
+    void verifyingTheLedgerMendsSumsThatDifferFromTheEntries(String change) throws Exception {
+        gateway.execute(change);
+        var lastStep =
+                new VerifyCursor(VerifyCursor.Step.TASKS, gateway.now(), 0, 0, Long.toString(Long.MAX_VALUE / 2));
+        var check = new MySqlLedgerCheckStore(connection, MySqlDiscrepancyStore.WRITER);
+
+        for (Optional<VerifyCursor> next = Optional.of(lastStep); next.isPresent(); ) {
+            next = check.verify(next.get(), Period.ALWAYS).next();
         }
+
+        assertTotalsMatchEntries(Instant.EPOCH, gateway.now());
+        summarise();
+        assertTotalsMatchEntries(Instant.EPOCH, gateway.now());
+    }
+
+    @Test
+    void hoursThatAClockAheadOfTimeHasSummedStillTakePromptEntries() throws Exception {
+        gateway.execute("""
+            REPLACE INTO ledger_hour (hour_number, is_summed, refresh_at)
+            VALUES (TIMESTAMPDIFF(HOUR, '1970-01-01', UTC_TIMESTAMP()), TRUE, '2100-01-01')
+            """);
+        gateway.execute("UPDATE retention_mark SET last_id = last_id + 1000 WHERE name = 'ledger-hours'");
+        payLate("Clock-A", 48, 0);
+
+        assertTotalsMatchEntries(Instant.EPOCH, gateway.now().plus(Duration.ofDays(1)));
+        summarise();
+        assertThat(gateway.number("SELECT last_id FROM retention_mark WHERE name = 'ledger-hours'"))
+                .as("this hour will be covered again")
+                .isLessThan(gateway.now().getEpochSecond() / 3600);
+        gateway.execute("DELETE FROM ledger_hour WHERE refresh_at = '2100-01-01'");
     }
 
     /** Returns the rows that the live totals have read. */
@@ -215,11 +320,21 @@ class LargeLedgerTest {
         long read = 0;
         for (boolean isTest : List.of(true, false)) {
             long before = rowsRead();
-            List<LedgerStore.Sum> sums = new MySqlLedgerStore(connection).sums(from, until, isTest);
+            var period = new Period(from, until);
+            Map<String, List<LedgerStore.Sum>> sums = new MySqlLedgerStore(connection)
+                    .sums(List.of(period), isTest).get(period).stream()
+                            .collect(Collectors.groupingBy(sum -> sum.amount().currency()));
             read = rowsRead() - before;
-            assertThat(sums)
-                    .extracting(
-                            sum -> sum.amount().currency() + " " + sum.amount().minor() + " " + sum.entries())
+            assertThat(sums.entrySet())
+                    .extracting(one -> "%s %d %d"
+                            .formatted(
+                                    one.getKey(),
+                                    one.getValue().stream()
+                                            .mapToLong(sum -> sum.amount().minor())
+                                            .sum(),
+                                    one.getValue().stream()
+                                            .mapToLong(LedgerStore.Sum::entries)
+                                            .sum()))
                     .isNotEmpty()
                     .containsExactlyInAnyOrderElementsOf(
                             gateway.column("""
@@ -230,11 +345,13 @@ class LargeLedgerTest {
         return read;
     }
 
-    @Test
-    void totalsReadOnlyTheEntriesOfTheirPeriod() throws Exception {
-        Instant from = gateway.now().minus(Duration.ofHours(45));
-        assertThat(assertTotalsMatchEntries(from, from.plus(Duration.ofHours(1))))
-                .isLessThan(ENTRIES / 10);
+    @ParameterizedTest
+    @CsvSource({"2700, 20", "2700, 60", "2730, 95", "2880, 2880", "3000, 1440"})
+    void totalsReadOnlyTheEntriesOfPartialHours(int minutesAgo, int minutes) throws Exception {
+        summarise();
+        Instant from = gateway.now().minus(Duration.ofMinutes(minutesAgo));
+        assertThat(assertTotalsMatchEntries(from, from.plus(Duration.ofMinutes(minutes))))
+                .isLessThan(ENTRIES / 7);
     }
 
     @Test

@@ -3,15 +3,20 @@ package tallygate.gateway.order;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.payment.query.LedgerStore.Cursor;
+import tallygate.gateway.payment.query.SignedKind;
 
 /** Reads payments, newest first. Every method may throw {@link tallygate.gateway.runtime.StoreException}. */
 public interface PaymentList {
     /** @param next present if older payments remain, also when this page is short or empty */
-    record Found(List<PaymentLine> lines, Optional<Cursor> next) {}
+    record Found(List<PaymentLine> lines, Optional<Cursor> next) {
+        /** Empty also among a customer's payments, whose cursor has no time. */
+        public Optional<Instant> searchedBackTo() {
+            return next.map(Cursor::time).filter(Instant.EPOCH::isBefore);
+        }
+    }
 
     /**
      * @param state the code of a state, which also selects its partial form
@@ -19,6 +24,9 @@ public interface PaymentList {
      * @param from with {@code until}, the period of {@link #timeOf}
      */
     record Filter(Optional<String> state, Optional<String> delivery, Optional<Instant> from, Optional<Instant> until) {
+        public static final Filter ANY =
+                new Filter(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
         public boolean selects(PaymentLine line) {
             PaymentSummary summary = line.summary();
             List<String> deliveries = summary.deliveries().values().stream()
@@ -30,19 +38,28 @@ public interface PaymentList {
                     && timeOf(line).isPresent();
         }
 
+        /** The entries at which a selected payment can stand in the list; see {@link #timeOf}. */
+        public List<SignedKind> entries() {
+            return SignedKind.ALL.stream()
+                    .filter(entry -> cause().map(wanted -> wanted.isCausedBy(entry.kind(), entry.sign()))
+                            .orElse(true))
+                    .toList();
+        }
+
+        private Optional<PaymentState> cause() {
+            return state.map(PaymentState::ofCode).filter(wanted -> wanted != PaymentState.PAID);
+        }
+
         /**
-         * When the payment counts for the period: at its first entry, or in a search for returned money, when some last
-         * went back.
+         * When the payment counts for the period, and where it stands in the list: at its first entry, or in a search
+         * for a state other than paid, at the last entry that causes it.
          */
         public Optional<Instant> timeOf(PaymentLine line) {
-            boolean seeksReturns = (from.isPresent() || until.isPresent())
-                    && state.filter(Set.of("refunded", "charged-back", "reversed")::contains)
-                            .isPresent();
-            Stream<Instant> times = seeksReturns
-                    ? line.movements().stream()
-                            .filter(movement -> movement.amount().minor() < 0)
-                            .map(PaymentSummary.Movement::time)
-                    : Stream.of(line.time());
+            Stream<Instant> times = cause().map(wanted -> line.movements().stream()
+                            .filter(movement -> wanted.isCausedBy(
+                                    movement.kind(), movement.amount().minor()))
+                            .map(PaymentSummary.Movement::time))
+                    .orElseGet(() -> Stream.of(line.time()));
             return times.filter(time -> !from.map(time::isBefore).orElse(false)
                             && until.map(time::isBefore).orElse(true))
                     .max(Instant::compareTo);

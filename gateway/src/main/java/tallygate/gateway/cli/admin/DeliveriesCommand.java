@@ -78,7 +78,6 @@ public final class DeliveriesCommand {
             gateway.warn(message("delivery.order-alone"));
         }
         Map<String, Optional<?>> parameters = new LinkedHashMap<>();
-        parameters.put("limit", Optional.of(limit));
         parameters.put("q", order);
         parameters.put("orderPrefix", orderPrefix);
         parameters.put("eventType", eventType);
@@ -88,10 +87,9 @@ public final class DeliveriesCommand {
         parameters.put("error", error);
         parameters.put("from", from);
         parameters.put("to", to);
-        parameters.put("after", after);
         parameters.put("deliveriesOnly", Optional.of(true));
         return gateway.run(
-                api -> api.get(AdminApiMixin.path("/api/v1/search", parameters)),
+                api -> FullPage.of(AdminApiMixin.path("/api/v1/search", parameters), after, limit, api::get),
                 page -> rows(page.path("items").valueStream()) + Table.more(page));
     }
 

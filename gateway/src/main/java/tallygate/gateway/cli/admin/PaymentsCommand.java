@@ -24,6 +24,8 @@ import tallygate.gateway.reconcile.recovery.OrderAnswer;
 /** Finds payments, shows what became of an order, and asks its provider. */
 @Command(name = "payments", mixinStandardHelpOptions = true)
 public final class PaymentsCommand {
+    private static final int LISTED = 50;
+
     @Command(mixinStandardHelpOptions = true)
     int show(
             @Mixin AdminApiMixin gateway,
@@ -46,18 +48,23 @@ public final class PaymentsCommand {
                     Optional<String> text,
             @Option(names = "--test", descriptionKey = "ledger-test") boolean isTest,
             @Option(names = "--after", paramLabel = "CURSOR") Optional<String> after) {
-        String path = AdminApiMixin.path(
-                text.isPresent() ? "/api/v1/payments/search" : "/api/v1/payments", Map.of("after", after));
+        String path = text.isPresent() ? "/api/v1/payments/search" : "/api/v1/payments";
         Table table = new Table()
                 .column("at", payment -> payment.path("occurredAt").asText())
                 .column("bizId", payment -> payment.path("orderId").asText())
                 .column("id", payment -> payment.path("paymentId").asText())
                 .column("state", PaymentsCommand::headline);
+        // The text goes into the body, since it may be an e-mail address.
+        TestFallback.Fetch fetch = (api, first) -> FullPage.of(
+                first,
+                after,
+                LISTED,
+                target -> text.isPresent() ? api.post(target, Map.of("q", text.get())) : api.get(target));
         return new TestFallback(gateway, isTest)
                 .print(
                         path,
-                        text,
-                        page -> page.path("items").isEmpty() && !page.hasNonNull("next") && text.isPresent()
+                        fetch,
+                        page -> page.path("items").isEmpty() && text.isPresent()
                                 ? message("ledger.nothing-found")
                                 : table.page(page));
     }

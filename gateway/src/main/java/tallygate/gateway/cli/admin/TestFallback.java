@@ -21,17 +21,20 @@ final class TestFallback {
     }
 
     int print(String path, Function<JsonNode, String> text) {
-        return print(path, Optional.empty(), text);
+        return print(path, ApiAccess::get, text);
     }
 
-    /** @param search goes into the body, since it may be an e-mail address */
-    int print(String path, Optional<String> search, Function<JsonNode, String> text) {
+    @FunctionalInterface
+    interface Fetch {
+        ApiAccess.Response from(ApiAccess api, String path) throws ApiAccess.Unreachable;
+    }
+
+    int print(String path, Fetch fetch, Function<JsonNode, String> text) {
         boolean isAsked = isTest;
         return gateway.run(
                 api -> {
                     isTest = isAsked || (!api.isJson() && hasNone(api, false) && !hasNone(api, true));
-                    String target = AdminApiMixin.path(path, Map.of("test", Optional.of(isTest)));
-                    return search.isPresent() ? api.post(target, Map.of("q", search.get())) : api.get(target);
+                    return fetch.from(api, AdminApiMixin.path(path, Map.of("test", Optional.of(isTest))));
                 },
                 body -> (isTest && !isAsked ? message("ledger.test-only") + "\n" : "") + text.apply(body));
     }

@@ -385,6 +385,7 @@ public final class BooksApi {
 
     /** Keeps the totals of a complete period. It locks nothing, and may be repeated. */
     public void close(AdminRequest call, Optional<String> version) {
+        reports.checkSums(account(call), period(call));
         PeriodReport report = reports.refresh(account(call), period(call));
         if (!report.isComplete() || !report.isLedgerComplete()) {
             throw ProblemException.conflict(

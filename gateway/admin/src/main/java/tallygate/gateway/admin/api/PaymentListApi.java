@@ -17,6 +17,7 @@ import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.ingest.RejectedPayments;
+import tallygate.gateway.operations.TimedScans;
 import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentList;
 import tallygate.gateway.order.PaymentSummary;
@@ -122,6 +123,7 @@ public final class PaymentListApi {
     }
 
     private final PaymentList payments;
+    private final TimedScans scans;
     private final OrderLedger orders;
     private final SagaAdminStore sagas;
     private final DiscrepancyStore discrepancies;
@@ -134,7 +136,9 @@ public final class PaymentListApi {
             SagaAdminStore sagas,
             DiscrepancyStore discrepancies,
             OrderQueryService queries,
-            RejectedPayments rejected) {
+            RejectedPayments rejected,
+            TimedScans scans) {
+        this.scans = scans;
         this.rejected = rejected;
         this.payments = payments;
         this.orders = orders;
@@ -220,8 +224,12 @@ public final class PaymentListApi {
     private AdminResponse list(AdminRequest call, String typed) {
         String text = checkedText(typed);
         Optional<String> order = call.get(OF_ORDER);
-        PaymentList.Found found = payments.search(
-                text.isEmpty() ? order.orElse("") : text, isTest(call), call.get(LedgerApi.AFTER), call.limit());
+        PaymentList.Found found = find(
+                text.isEmpty() ? order.orElse("") : text,
+                PaymentList.Filter.ANY,
+                isTest(call),
+                call.get(LedgerApi.AFTER),
+                call.limit());
         ToIntFunction<String> open = openDiscrepancies(found);
         return AdminResponse.ok(new Page<>(
                 found.lines().stream()
@@ -229,6 +237,19 @@ public final class PaymentListApi {
                         .map(line -> ListedPayment.of(line, open.applyAsInt(line.order())))
                         .toList(),
                 found.next().map(LedgerStore.Cursor::text)));
+    }
+
+    /** @param text empty for all payments that the filter selects */
+    public PaymentList.Found find(
+            String text, PaymentList.Filter filter, boolean isTest, Optional<LedgerStore.Cursor> after, int limit) {
+        return scans.payments(after, limit, (cursor, size) -> {
+            if (text.isEmpty() && !filter.equals(PaymentList.Filter.ANY)) {
+                return payments.list(filter, isTest, cursor, size);
+            }
+            PaymentList.Found found = payments.search(text, isTest, cursor, size);
+            return new PaymentList.Found(
+                    found.lines().stream().filter(filter::selects).toList(), found.next());
+        });
     }
 
     /** The order's discrepancies that a person has answered. */

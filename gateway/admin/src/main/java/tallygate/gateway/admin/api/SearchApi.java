@@ -23,6 +23,7 @@ import tallygate.gateway.operations.FoundTasks;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.operations.TaskStatusCounts;
+import tallygate.gateway.operations.TimedScans;
 import tallygate.gateway.operations.TimelineEntry;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
@@ -51,10 +52,15 @@ public final class SearchApi {
      *
      * @param next what {@code after} must be for the next page; absent on the last
      * @param isBounded the scan limit was reached; the next page continues from there
+     * @param searchedBackTo where such a scan has stopped, unless it is by order number
      * @param mentions statement rows, discrepancies and rejected webhooks that name {@code q}
      */
     public record Found(
-            List<TaskView> items, Optional<String> next, boolean isBounded, List<Mentions.Mention> mentions) {}
+            List<TaskView> items,
+            Optional<String> next,
+            boolean isBounded,
+            Optional<Instant> searchedBackTo,
+            List<Mentions.Mention> mentions) {}
 
     /**
      * One entry of an order's timeline.
@@ -154,14 +160,18 @@ public final class SearchApi {
     private AdminResponse search(AdminRequest call) {
         Optional<String> text = call.get(TEXT).map(String::strip);
         Optional<String> order = call.get(ORDER);
-        FoundTasks found = operations.search(new TaskSearch(
-                text,
-                text.isEmpty() ? Set.of() : sources.get(),
-                filterOf(parameter -> call.get(parameter).or(() -> order.filter(_ -> parameter.equals(ORDER_PREFIX)))),
-                ReceivedRange.of(call, clock.instant()),
-                call.get(AFTER),
-                call.limit(),
-                call.is(DELIVERIES_ONLY)));
+        FoundTasks found = new TimedScans(clock)
+                .tasks(
+                        operations,
+                        new TaskSearch(
+                                text,
+                                text.isEmpty() ? Set.of() : sources.get(),
+                                filterOf(parameter -> call.get(parameter)
+                                        .or(() -> order.filter(_ -> parameter.equals(ORDER_PREFIX)))),
+                                ReceivedRange.of(call, clock.instant()),
+                                call.get(AFTER),
+                                call.limit(),
+                                call.is(DELIVERIES_ONLY)));
         TaskSearch.Span period = ReceivedRange.of(call.get(ReceivedRange.FROM), call.get(ReceivedRange.TO));
         List<TaskView> tasks = found.tasks().stream()
                 .filter(task -> order.map(task.bizId()::equals).orElse(true))
@@ -186,6 +196,9 @@ public final class SearchApi {
                         tasks,
                         found.next(),
                         found.isBounded(),
+                        found.searchedBackTo()
+                                .filter(_ -> order.isEmpty()
+                                        && call.get(ORDER_PREFIX).isEmpty()),
                         text.map(id -> mentions.find(id, Language.ENGLISH)).orElse(List.of()))));
     }
 

@@ -20,6 +20,7 @@ import tallygate.gateway.operations.FoundTasks;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.ReplayPlanner;
 import tallygate.gateway.operations.TaskSearch;
+import tallygate.gateway.operations.TimedScans;
 import tallygate.gateway.task.admin.AdminStore;
 
 /** The list of deliveries: its filters, the causes of the failed ones, the preview of a replay and the export. */
@@ -33,6 +34,7 @@ public final class DeliveryPages {
     private final ReplayPlanner replays;
     private final Supplier<ConfigSummary> config;
     private final Mentions mentions;
+    private final TimedScans scans;
 
     public DeliveryPages(
             Views views,
@@ -41,7 +43,9 @@ public final class DeliveryPages {
             BulkPlans plans,
             ReplayPlanner replays,
             Supplier<ConfigSummary> config,
-            Mentions mentions) {
+            Mentions mentions,
+            TimedScans scans) {
+        this.scans = scans;
         this.views = views;
         this.operations = operations;
         this.store = store;
@@ -64,7 +68,7 @@ public final class DeliveryPages {
         if (differs(call.query("from"), filters.get("from")) || differs(call.query("to"), filters.get("to"))) {
             return AdminResponse.seeOther(filters.listAddress(isReplay)); // form fields are in the user's time zone
         }
-        FoundTasks found = operations.search(search(filters, call.get(SearchApi.AFTER), context, ROWS));
+        FoundTasks found = scans.tasks(operations, search(filters, call.get(SearchApi.AFTER), context, ROWS));
         if (!filters.get("q").isEmpty() && found.tasks().size() == 1) {
             return AdminResponse.seeOther("/tasks/" + found.tasks().getFirst().id());
         }
@@ -74,7 +78,7 @@ public final class DeliveryPages {
                 return views.table(call, BookListings.of(context).mentions(filters.get("q"), elsewhere));
             }
             filters = filters.with("orderPrefix", filters.get("q")).with("q", "");
-            found = operations.search(search(filters, Optional.empty(), context, ROWS));
+            found = scans.tasks(operations, search(filters, Optional.empty(), context, ROWS));
         }
 
         boolean hasBefore = call.query("after").isPresent();

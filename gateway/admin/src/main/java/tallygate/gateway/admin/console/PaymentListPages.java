@@ -28,7 +28,6 @@ import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentList;
-import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.store.OrderSagaState;
 import tallygate.gateway.task.TaskRow;
@@ -40,10 +39,9 @@ public final class PaymentListPages {
             List.of("failed", "pending", "manual", "delivered", "resolved", "none");
     public static final List<String> RANGES = List.of("24h", "7d", "30d");
     private static final List<String> FILTERS = List.of("state", "delivery", "range", "since", "until");
-    private static final int ROWS = 50;
+    public static final int ROWS = 50;
 
     private final Views views;
-    private final PaymentList payments;
     private final PaymentListApi orders;
     private final OrderQueriesApi queries;
     private final OperationsStore operations;
@@ -52,14 +50,12 @@ public final class PaymentListPages {
     /** @param namesATask whether a text is exactly the order, event, transaction or id of some task */
     public PaymentListPages(
             Views views,
-            PaymentList payments,
             PaymentListApi orders,
             OrderQueriesApi queries,
             OperationsStore operations,
             Predicate<String> namesATask) {
         this.operations = operations;
         this.views = views;
-        this.payments = payments;
         this.orders = orders;
         this.queries = queries;
         this.namesATask = namesATask;
@@ -163,14 +159,7 @@ public final class PaymentListPages {
                 : ReceivedRange.between(since, until);
         var filter = new PaymentList.Filter(
                 choice(call, "state", STATES), choice(call, "delivery", DELIVERIES), span.from(), span.to());
-        Optional<LedgerStore.Cursor> after = call.get(LedgerApi.AFTER);
-        String text = text(call);
-        if (text.isEmpty()) {
-            return payments.list(filter, isTest, after, ROWS);
-        }
-        PaymentList.Found found = payments.search(text, isTest, after, ROWS);
-        return new PaymentList.Found(
-                found.lines().stream().filter(filter::selects).toList(), found.next());
+        return orders.find(text(call), filter, isTest, call.get(LedgerApi.AFTER), ROWS);
     }
 
     private static Optional<String> day(AdminRequest call, String name) {

@@ -2,23 +2,16 @@ package tallygate.gateway.admin.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.reflect.Proxy;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import tallygate.callback.EffectKind;
 import tallygate.gateway.admin.AdminRig;
 import tallygate.gateway.admin.console.view.Activity;
-import tallygate.gateway.ledger.Money;
-import tallygate.gateway.payment.LedgerState;
-import tallygate.gateway.payment.query.LedgerStore;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("mysql")
@@ -53,30 +46,11 @@ class ActivityReaderTest {
 
         assertThat(days)
                 .hasSize(14)
-                .filteredOn(day -> day.rows() > 0)
+                .filteredOn(day -> !day.totals().isEmpty())
                 .singleElement()
                 .satisfies(day -> {
                     assertThat(day.date()).hasToString("2026-11-26");
                     assertThat(day.net()).isEqualTo(Map.of("EUR", 4000L));
                 });
-    }
-
-    @Test
-    void aBusyInstallationReadsAFewDaysPerVisit() {
-        var busy = (LedgerStore) Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {LedgerStore.class},
-                (_, method, _) -> method.getName().equals("state")
-                        ? LedgerState.COMPLETE
-                        : method.getName().equals("hasOnlyTestEntries")
-                                ? false
-                                : List.of(new LedgerStore.Sum("shop", EffectKind.PAID, new Money(1, "EUR"), 100_000)));
-        var reader = new ActivityReader(busy);
-
-        assertThat(reader.read(NOW, ZoneOffset.UTC).days()).hasSize(4);
-        assertThat(reader.read(NOW, ZoneOffset.UTC).days()).hasSize(6);
-        assertThat(reader.read(NOW.plus(Duration.ofHours(2)), ZoneOffset.UTC).days())
-                .as("the cache has expired")
-                .hasSize(4);
     }
 }

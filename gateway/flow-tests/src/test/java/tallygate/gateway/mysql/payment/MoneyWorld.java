@@ -71,6 +71,7 @@ import tallygate.gateway.payment.query.LedgerCheckStore;
 import tallygate.gateway.payment.query.LedgerCheckStore.Difference;
 import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.payment.query.Period;
 import tallygate.gateway.payment.query.RebuildPreview;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.selection.PaymentSelection;
@@ -1043,7 +1044,8 @@ final class MoneyWorld {
         }
         long byDay = IntStream.of(-1, 0)
                 .mapToObj(day -> SimulatedPayment.MIDNIGHT.plus(Duration.ofDays(day)))
-                .flatMap(from -> rig.stores().ledger().sums(from, from.plus(Duration.ofDays(1)), false).stream())
+                .map(from -> new Period(from, from.plus(Duration.ofDays(1))))
+                .flatMap(day -> rig.stores().ledger().sums(List.of(day), false).get(day).stream())
                 .mapToLong(sum -> sum.amount().minor())
                 .sum();
         assertThat(byDay).as("the daily totals").isEqualTo(net);

@@ -5,14 +5,17 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.order.PaymentLineReader.Hit;
+import tallygate.gateway.mysql.payment.HourSums;
 import tallygate.gateway.mysql.payment.LedgerHours;
 import tallygate.gateway.mysql.task.LongIds;
 import tallygate.gateway.payment.query.LedgerStore.Cursor;
+import tallygate.gateway.payment.query.SignedKind;
 
 /**
  * Walks the entries backwards in time until it has enough matches or has read its budget. Skips hours without a match.
@@ -26,6 +29,7 @@ final class EntryScan {
 
     private static final String CHUNK = Hit.SELECT.formatted("PRIMARY") + """
          WHERE occurred_at >= ? AND occurred_at <= ? AND (occurred_at < ? OR effect_key < ?)
+           AND (? = '' OR FIND_IN_SET(CONCAT(kind, SIGN(delta_minor)), ?))
          ORDER BY occurred_at DESC, effect_key DESC
          LIMIT ?
         """;
@@ -35,14 +39,16 @@ final class EntryScan {
 
     private final JdbcSession session;
     private final SearchText text;
+    private final List<SignedKind> kinds;
     private final boolean isTest;
     private final int limit;
     private final List<Hit> hits = new ArrayList<>();
     private Cursor position;
     private int entries;
 
-    EntryScan(JdbcSession session, SearchText text, boolean isTest, Cursor from, int limit) {
+    EntryScan(JdbcSession session, SearchText text, List<SignedKind> kinds, boolean isTest, Cursor from, int limit) {
         this.session = session;
+        this.kinds = kinds;
         this.text = text;
         this.isTest = isTest;
         this.position = from;
@@ -55,15 +61,14 @@ final class EntryScan {
     }
 
     private boolean readAll(Instant oldest) throws SQLException {
-        var summaries = new HourSummaries(session);
-        long covered = summaries.coveredUntil();
+        long covered = LedgerHours.coveredUntil(session);
         if (!readBackTo(
                 covered == 0 || oldest.isAfter(LedgerHours.startOf(covered)) ? oldest : LedgerHours.startOf(covered))) {
             return false;
         }
         long before = Math.min(covered, LedgerHours.hourOf(position.time()) + 1);
         int wanted = Math.min(HOURS_MAX, limit + 1);
-        List<Long> hours = covered == 0 ? List.of() : summaries.candidates(text, isTest, before, wanted);
+        List<Long> hours = covered == 0 ? List.of() : candidates(before, wanted);
         for (long hour : hours) {
             if (!LedgerHours.startOf(hour + 1).isAfter(oldest)) {
                 return true;
@@ -74,6 +79,12 @@ final class EntryScan {
             }
         }
         return hours.size() < wanted;
+    }
+
+    private List<Long> candidates(long before, int wanted) throws SQLException {
+        return kinds.equals(SignedKind.ALL)
+                ? new HourSummaries(session).candidates(text, isTest, before, wanted)
+                : new HourSums(session).hoursWith(kinds, isTest, before, wanted);
     }
 
     private void skipTo(Instant time) {
@@ -96,8 +107,12 @@ final class EntryScan {
 
     private int readChunk(Instant start, int size) throws SQLException {
         int read = 0;
+        String wanted = kinds.equals(SignedKind.ALL)
+                ? ""
+                : kinds.stream().map(kind -> kind.kind().code() + kind.sign()).collect(Collectors.joining(","));
         try (Row row = session.prepare(
-                        CHUNK, start, position.time(), position.time(), IdColumns.column(position.effectKey()), size)
+                        CHUNK, start, position.time(), position.time(), IdColumns.column(position.effectKey()))
+                .addAll(wanted, wanted, size)
                 .rows()) {
             while (hits.size() < limit && row.next()) {
                 read++;

@@ -2,7 +2,6 @@ package tallygate.gateway.mysql.order;
 
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.payment.HourSums;
 import tallygate.gateway.mysql.payment.LedgerHours;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.task.LongIds;
@@ -30,15 +31,13 @@ final class HourSummaries {
 
     private static final int BYTES_MAX = 8 << 20;
 
-    /** Leaves time for transactions in flight, and for clocks that differ. */
-    private static final Duration SETTLED_AFTER = LedgerHours.LATE_AFTER.plusMinutes(30);
-
-    /** The first hour about which the table says nothing reliable. */
-    private static final String COVERED_UNTIL =
-            "SELECT last_id AS hour_number FROM retention_mark WHERE name = 'ledger-hours'";
-
     private static final String COVER =
             "UPDATE retention_mark SET last_id = ? WHERE name = 'ledger-hours' AND last_id = ?";
+
+    /** Has an effect only after the database's clock was put back. */
+    private static final String UNCOVER_OPEN =
+            "UPDATE retention_mark SET last_id = %1$s WHERE name = 'ledger-hours' AND last_id > %1$s"
+                    .formatted(LedgerHours.FIRST_OPEN);
 
     /** A booking from memory judges what is late by the time when its events were stored, so none may be far behind. */
     private static final String MUST_WAIT = """
@@ -49,10 +48,10 @@ final class HourSummaries {
 
     private static final String NEXT_SETTLED = """
         SELECT occurred_at FROM ledger_entry FORCE INDEX (PRIMARY)
-         WHERE occurred_at >= ? AND occurred_at < DATE_FORMAT(UTC_TIMESTAMP() - INTERVAL ? MICROSECOND, '%Y-%m-%d %H:00:00')
+         WHERE occurred_at >= ? AND occurred_at < TIMESTAMP '1970-01-01 00:00:00' + INTERVAL %s HOUR
          ORDER BY occurred_at
          LIMIT 1
-        """;
+        """.formatted(LedgerHours.FIRST_OPEN);
     private static final String DUE = """
         SELECT hour_number, changes FROM ledger_hour FORCE INDEX (k_refresh)
          WHERE refresh_at <= UTC_TIMESTAMP(3)
@@ -65,10 +64,15 @@ final class HourSummaries {
          LIMIT ?
         """;
 
+    private static final String LAST_ENTERED = """
+        SELECT MAX(entered_at) AS entered_at FROM ledger_entry FORCE INDEX (PRIMARY) WHERE occurred_at >= ? AND occurred_at < ?
+        """;
+
     /** A summary is made again after a day and whenever its age has doubled, in case entries were changed by hand. */
     private static final String SAVE = """
         UPDATE ledger_hour
-           SET orders = ?, amounts = ?, has_live = ?, has_test = ?,
+           SET orders = ?, amounts = ?, has_live = ?, has_test = ?, is_summed = TRUE,
+               last_entered_at = GREATEST(last_entered_at, ?),
                refresh_at = UTC_TIMESTAMP(3) + INTERVAL GREATEST(24, TIMESTAMPDIFF(HOUR, ?, UTC_TIMESTAMP())) HOUR
          WHERE hour_number = ? AND changes = ?
         """;
@@ -88,12 +92,6 @@ final class HourSummaries {
         this.session = session;
     }
 
-    long coveredUntil() throws SQLException {
-        return session.prepare(COVERED_UNTIL)
-                .first(row -> row.getLong("hour_number"))
-                .orElse(0L);
-    }
-
     /** The hours before this one that may hold a match, newest first. */
     List<Long> candidates(SearchText text, boolean isTest, long before, int limit) throws SQLException {
         return session.prepare(CANDIDATES, before, isTest, text.amount().isPresent())
@@ -109,22 +107,31 @@ final class HourSummaries {
     }
 
     /**
-     * Covers some more hours and makes the summaries that are due. Each statement commits by itself.
+     * Covers some more hours and makes the summaries that are due.
      *
      * @return whether more may remain
      */
-    boolean step() throws SQLException {
+    static boolean step(Transactor database) {
+        Map<Long, Long> due = database.autocommit("cover ledger hours", session -> new HourSummaries(session).cover());
+        due.forEach((hour, changes) -> database.transaction(
+                "summarise a ledger hour", session -> new HourSummaries(session).summarise(hour, changes)));
+        return due.size() == HOURS_PER_STEP;
+    }
+
+    /** Returns the hours that are due, each with its number of changes. */
+    private Map<Long, Long> cover() throws SQLException {
+        session.update(UNCOVER_OPEN);
         if (session.prepare(MUST_WAIT).number() != 0) {
-            return false;
+            return Map.of();
         }
-        long covered = coveredUntil();
+        long covered = LedgerHours.coveredUntil(session);
         for (int i = 0; i < HOURS_PER_STEP; i++) {
-            Optional<Instant> next = session.prepare(NEXT_SETTLED, LedgerHours.startOf(covered), SETTLED_AFTER)
+            Optional<Instant> next = session.prepare(NEXT_SETTLED, LedgerHours.startOf(covered))
                     .first(row -> row.instant("occurred_at"));
             if (next.isEmpty()) {
                 break;
             }
-            LedgerHours.discard(session, List.of(next.get()));
+            LedgerHours.summariseAgain(session, List.of(LedgerHours.hourOf(next.get())));
             long until = LedgerHours.hourOf(next.get()) + 1;
             if (session.update(COVER, until, covered) == 0) {
                 // Another node is at work.
@@ -132,25 +139,29 @@ final class HourSummaries {
             }
             covered = until;
         }
-        Map<Long, Long> due = session.prepare(DUE, HOURS_PER_STEP)
+        return session.prepare(DUE, HOURS_PER_STEP)
                 .map(row -> row.getLong("hour_number"), row -> row.getLong("changes"));
-        for (Map.Entry<Long, Long> hour : due.entrySet()) {
-            summarise(hour.getKey(), hour.getValue());
-        }
-        return due.size() == HOURS_PER_STEP;
     }
 
     /** Saves nothing if an entry was added meanwhile; the hour then stays due. */
-    private void summarise(long hour, long changes) throws SQLException {
+    private boolean summarise(long hour, long changes) throws SQLException {
         var terms = new Terms();
         Instant start = LedgerHours.startOf(hour);
         session.prepare(ENTRIES, start, LedgerHours.startOf(hour + 1), ENTRIES_MAX + 1)
                 .forEach(terms::add);
-        session.prepare(SAVE)
-                .addBlob(terms.orders())
-                .addBlob(lines(terms.amounts))
-                .addAll(terms.hasLive, terms.hasTest, start, hour, changes)
-                .update();
+        Instant lastEntered = session.prepare(LAST_ENTERED, start, LedgerHours.startOf(hour + 1))
+                .one(row -> row.optionalInstant("entered_at"))
+                .orElse(Instant.EPOCH);
+        boolean isSaved = session.prepare(SAVE)
+                        .addBlob(terms.orders())
+                        .addBlob(lines(terms.amounts))
+                        .addAll(terms.hasLive, terms.hasTest, lastEntered, start, hour, changes)
+                        .update()
+                == 1;
+        if (isSaved) {
+            new HourSums(session).replace(hour);
+        }
+        return isSaved;
     }
 
     private static byte[] lines(Set<String> terms) {

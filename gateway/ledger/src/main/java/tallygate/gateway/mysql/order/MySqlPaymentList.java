@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -21,20 +22,30 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.order.PaymentLineReader.Hit;
+import tallygate.gateway.mysql.payment.CustomerIndex;
 import tallygate.gateway.mysql.payment.MySqlLedgerStore;
 import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentList;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.payment.query.LedgerStore.Cursor;
+import tallygate.gateway.payment.query.SignedKind;
 import tallygate.gateway.payment.query.StoredEntry;
 import tallygate.gateway.task.TaskId;
 import tallygate.signature.LetterCase;
 
 /** Searches by customer first, then by payment id, order and amount. */
 public final class MySqlPaymentList implements PaymentList {
-    /** State and delivery are not stored, so a filter by them has to read the payment of each entry. */
-    private static final int FILTERED_ENTRIES_MAX = 2_000;
+    /** State and delivery are not stored, so a filter by them reads more payments than it lists. */
+    private static final int FILTERED_ENTRIES = 256;
+
+    /** With more deliveries in a status than this, a scan of the entries finds their payments sooner. */
+    private static final int RARE_DELIVERIES_MAX = 1_000;
+
+    private static final Map<String, String> STATUSES_OF_DELIVERY =
+            Map.of("failed", "{task.failed}", "pending", "{task.pending}, {task.processing}");
+    private static final String IN_STATUS =
+            "SELECT id FROM async_task FORCE INDEX (k_due) WHERE status IN (%s) LIMIT ?";
 
     private static final Cursor START = new Cursor(Instant.parse("9999-01-01T00:00:00Z"), "");
 
@@ -66,15 +77,21 @@ public final class MySqlPaymentList implements PaymentList {
     public Found list(Filter filter, boolean isTest, Optional<Cursor> after, int limit) {
         Cursor start = after.or(() -> filter.until().map(until -> new Cursor(until, "")))
                 .orElse(START);
-        int entries = filter.state().isEmpty() && filter.delivery().isEmpty() ? limit : FILTERED_ENTRIES_MAX;
+        int entries =
+                filter.state().isEmpty() && filter.delivery().isEmpty() ? limit : Math.max(limit, FILTERED_ENTRIES);
         return database.read("list payments", session -> {
-            var scan = new EntryScan(session, SearchText.of(""), isTest, start, entries)
-                    .backTo(filter.from().orElse(EntryScan.OLDEST));
-            // A payment stands on the page of one entry only.
             Function<PaymentLine, Instant> time = line -> filter.timeOf(line).orElseThrow();
-            Set<Instant> times = scan.hits().stream().map(Hit::time).collect(Collectors.toSet());
+            Optional<List<Hit>> rare = withRareDelivery(session, filter, isTest);
+            EntryScan.Result scan = rare.isPresent()
+                    ? new EntryScan.Result(rare.get(), Optional.empty())
+                    : new EntryScan(session, SearchText.of(""), filter.entries(), isTest, start, entries)
+                            .backTo(filter.from().orElse(EntryScan.OLDEST));
+            // A payment stands on the page of one entry only.
+            Predicate<Instant> isOfThisPage = rare.isPresent()
+                    ? start.time()::isAfter
+                    : scan.hits().stream().map(Hit::time).collect(Collectors.toSet())::contains;
             List<PaymentLine> lines = lines(session, scan.hits()).stream()
-                    .filter(line -> filter.selects(line) && times.contains(time.apply(line)))
+                    .filter(line -> filter.selects(line) && isOfThisPage.test(time.apply(line)))
                     .sorted(Comparator.comparing(time).reversed())
                     .toList();
             for (int end = limit; end < lines.size(); end++) {
@@ -85,6 +102,24 @@ public final class MySqlPaymentList implements PaymentList {
             }
             return new Found(lines, scan.next());
         });
+    }
+
+    /** An entry of each payment that may have the wanted delivery state. Empty if the tasks' index cannot tell. */
+    private static Optional<List<Hit>> withRareDelivery(JdbcSession session, Filter filter, boolean isTest)
+            throws SQLException {
+        Optional<String> statuses = filter.delivery().map(STATUSES_OF_DELIVERY::get);
+        if (statuses.isEmpty()) {
+            return Optional.empty();
+        }
+        List<TaskId> tasks = session.prepare(IN_STATUS.formatted(statuses.get()), RARE_DELIVERIES_MAX + 1)
+                .list(row -> new TaskId(row.getLong("id")));
+        if (tasks.size() > RARE_DELIVERIES_MAX) {
+            return Optional.empty();
+        }
+        List<Payment> payments = CustomerIndex.paymentsOf(session, tasks).stream()
+                .flatMap(payment -> payment.periods().stream())
+                .toList();
+        return Optional.of(firstEntries(session, payments, isTest));
     }
 
     private Found search(JdbcSession session, String text, boolean isTest, Optional<Cursor> after, int limit)
@@ -135,8 +170,8 @@ public final class MySqlPaymentList implements PaymentList {
             JdbcSession session, String text, boolean isTest, Cursor from, int limit, List<Hit> indexed)
             throws SQLException {
         SearchText wanted = SearchText.of(text);
-        EntryScan.Result scan =
-                new EntryScan(session, wanted, isTest, from, limit - indexed.size()).backTo(EntryScan.OLDEST);
+        EntryScan.Result scan = new EntryScan(session, wanted, SignedKind.ALL, isTest, from, limit - indexed.size())
+                .backTo(EntryScan.OLDEST);
         List<Hit> hits = new ArrayList<>(indexed);
         int room = limit - indexed.size() - scan.hits().size();
         if (!text.isEmpty() && from.equals(START) && scan.next().isPresent() && room > 0) {
@@ -211,7 +246,7 @@ public final class MySqlPaymentList implements PaymentList {
 
     @Override
     public boolean summarise() {
-        return database.autocommit("summarise ledger hours", session -> new HourSummaries(session).step());
+        return HourSummaries.step(database);
     }
 
     @Override

@@ -151,12 +151,12 @@ final class LedgerScreen {
 
     /**
      * The second half: checks the payments of the period's events, which finds those whose rows are lost. An event may
-     * arrive at any later time, so the tasks are read from the period on.
+     * arrive at any later time, so the tasks are read from the period until its last entry was made.
      */
     LedgerScreen paymentsOfTasks() throws SQLException {
         long after = Math.max(idAt(position), firstTaskId() - 1);
         position = Long.toString(after);
-        Set<TaskId> found = screen(intact(traceTasks(Long.MAX_VALUE)));
+        Set<TaskId> found = screen(intact(traceTasks(endOfTasks())));
         payments += (int) records.values().stream()
                 .flatMap(payment -> firstTask(payment).stream())
                 .filter(task -> found.contains(task) && task.value() > after && task.value() <= idAt(position))
@@ -182,6 +182,13 @@ final class LedgerScreen {
                         events.contains(member.eventId()) && member.task().value() >= firstTaskId())
                 .map(Payment.Member::task)
                 .min(Comparator.naturalOrder());
+    }
+
+    private long endOfTasks() throws SQLException {
+        return new HourSums(session)
+                .lastEntered(period)
+                .map(time -> TaskIds.firstOf(time.plus(CLOCK_MARGIN)))
+                .orElse(Long.MAX_VALUE);
     }
 
     private long firstTaskId() {

@@ -88,6 +88,9 @@ public final class MySqlLedgerCheckStore implements LedgerCheckStore {
 
     @Override
     public Verified verify(VerifyCursor cursor, Period period) {
+        if (cursor.step() == VerifyCursor.Step.HOUR_SUMS) {
+            return verifySums(cursor, period);
+        }
         Instant end = period.until().isBefore(cursor.cutoff()) ? period.until() : cursor.cutoff();
         LedgerScreen page = period.from().plus(SHORT_PERIOD).isBefore(end)
                 ? screenWithChecksums(cursor, period)
@@ -105,12 +108,20 @@ public final class MySqlLedgerCheckStore implements LedgerCheckStore {
                 page.payments, page.entries, differences, page.isLast ? next.nextStep() : Optional.of(next));
     }
 
+    private Verified verifySums(VerifyCursor cursor, Period period) {
+        var rest = new Period(Instant.ofEpochMilli(LedgerScreen.idAt(cursor.position())), period.until());
+        Optional<VerifyCursor> next = rest.within(period)
+                .flatMap(part -> database.autocommit("check ledger sums", session -> new HourSums(session).check(part)))
+                .map(part -> cursor.plus(0, 0, Long.toString(part.from().toEpochMilli())));
+        return new Verified(0, 0, List.of(), next);
+    }
+
     /** No checksum covers anything here, since every row and task of the period is traced. */
     private LedgerScreen screenShortPeriod(VerifyCursor cursor, Period period) {
         return database.read("verify period", session -> {
             var screen = new LedgerScreen(session, cursor.position(), period, VERIFY_PAGE_SIZE, Instant.EPOCH);
             return switch (cursor.step()) {
-                case PAYMENTS, ROW_SUM, TASK_SUM -> screen.nothing();
+                case PAYMENTS, ROW_SUM, TASK_SUM, HOUR_SUMS -> screen.nothing();
                 case ROWS -> screen.paymentsOfRows();
                 case TASKS -> screen.paymentsOfTasks();
             };
@@ -148,6 +159,7 @@ public final class MySqlLedgerCheckStore implements LedgerCheckStore {
                 case ROW_SUM -> screen.subtractRows();
                 case ROWS -> screen.rows();
                 case TASK_SUM -> screen.subtractTasks();
+                case HOUR_SUMS -> screen.nothing();
                 case TASKS -> screen.tasks();
             };
         });

@@ -1,7 +1,6 @@
 package tallygate.gateway.mysql.payment;
 
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -24,6 +23,7 @@ import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.payment.query.LoggedCorrection;
+import tallygate.gateway.payment.query.Period;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.TaskId;
@@ -54,13 +54,6 @@ public final class MySqlLedgerStore implements LedgerStore {
            AND e.entered_at >= ? AND e.entered_at < ?
          ORDER BY e.occurred_at, e.effect_key
          LIMIT ?
-        """;
-
-    private static final String SUMS = """
-        SELECT account, currency, kind, SUM(delta_minor) AS total, COUNT(*) AS entries
-          FROM ledger_entry FORCE INDEX (PRIMARY)
-         WHERE occurred_at >= ? AND occurred_at < ? AND is_test = ?
-         GROUP BY account, currency, kind
         """;
 
     private static final String WITHOUT_AMOUNT = """
@@ -109,38 +102,38 @@ public final class MySqlLedgerStore implements LedgerStore {
 
     @Override
     public List<LedgerRow> page(Filter filter, Optional<Cursor> after, int limit) {
-        Instant from = after.map(Cursor::time).orElse(filter.from());
+        Cursor start = after.orElse(new Cursor(filter.from(), ""));
+        var period = new Period(start.time(), filter.until());
         String accounts = String.join(",", filter.accounts());
-        byte[] afterKey = IdColumns.column(after.map(Cursor::effectKey).orElse(""));
-        return database.list(
-                "read ledger",
-                MySqlLedgerStore::entry,
-                PAGE,
-                filter.until(),
-                from,
-                from,
-                afterKey,
-                filter.isTest(),
-                accounts,
-                accounts,
-                filter.currency(),
-                filter.currency(),
-                filter.entered().from(),
-                filter.entered().until(),
-                limit);
+        return database.read("read ledger", session -> {
+            List<Period> parts = filter.entered().from().equals(Period.ALWAYS.from())
+                    ? List.of(period)
+                    : new HourSums(session)
+                            .partsEnteredSince(period, filter.entered().from());
+            List<LedgerRow> rows = new ArrayList<>();
+            for (int i = 0; i < parts.size() && rows.size() < limit; i++) {
+                Period part = parts.get(i);
+                byte[] afterKey = IdColumns.column(part.from().equals(start.time()) ? start.effectKey() : "");
+                rows.addAll(session.prepare(PAGE, part.until(), part.from(), part.from(), afterKey, filter.isTest())
+                        .addAll(accounts, accounts, filter.currency(), filter.currency())
+                        .addAll(filter.entered().from(), filter.entered().until(), limit - rows.size())
+                        .list(MySqlLedgerStore::entry));
+            }
+            return rows;
+        });
     }
 
     @Override
-    public List<Sum> sums(Instant from, Instant until, boolean isTest) {
-        return database.list("sum ledger", MySqlLedgerStore::sum, SUMS, from, until, isTest);
+    public Map<Period, List<Sum>> sums(List<Period> periods, boolean isTest) {
+        return database.read("sum ledger", session -> new HourSums(session).of(periods, isTest));
     }
 
-    private static Sum sum(Row row) throws SQLException {
-        return new Sum(
-                row.text("account"),
-                kind(row),
-                new Money(row.getLong("total"), row.getString("currency")),
-                row.getLong("entries"));
+    @Override
+    public void checkSums(Period period) {
+        for (Optional<Period> rest = Optional.of(period); rest.isPresent(); ) {
+            Period next = rest.get();
+            rest = database.autocommit("check ledger sums", session -> new HourSums(session).check(next));
+        }
     }
 
     @Override

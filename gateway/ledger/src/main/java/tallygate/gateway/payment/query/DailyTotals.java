@@ -17,20 +17,18 @@ public final class DailyTotals {
 
     private DailyTotals() {}
 
-    /**
-     * Days without entries have no line. One query per day, which is right in every time zone and keeps each query
-     * short.
-     */
+    /** Days without entries have no line. */
     public static List<Line> of(LedgerStore ledger, LedgerStore.Filter filter, ZoneId zone) {
+        List<Period> days = LocalDate.ofInstant(filter.from(), zone)
+                .datesUntil(
+                        LocalDate.ofInstant(filter.until().minusMillis(1), zone).plusDays(1))
+                .map(day -> Period.ofDay(day, zone))
+                .toList();
         List<Line> lines = new ArrayList<>();
-        for (LocalDate day = LocalDate.ofInstant(filter.from(), zone);
-                day.atStartOfDay(zone).toInstant().isBefore(filter.until());
-                day = day.plusDays(1)) {
+        ledger.sums(days, filter.isTest()).forEach((period, sums) -> {
+            LocalDate day = LocalDate.ofInstant(period.from(), zone);
             Map<Line, Line> ofDay = new TreeMap<>(BY_ACCOUNT);
-            for (LedgerStore.Sum sum : ledger.sums(
-                    day.atStartOfDay(zone).toInstant(),
-                    day.plusDays(1).atStartOfDay(zone).toInstant(),
-                    filter.isTest())) {
+            for (LedgerStore.Sum sum : sums) {
                 String currency = sum.amount().currency();
                 if ((filter.accounts().isEmpty() || filter.accounts().contains(sum.account()))
                         && (filter.currency().isEmpty() || filter.currency().equals(currency))) {
@@ -44,7 +42,7 @@ public final class DailyTotals {
                 }
             }
             lines.addAll(ofDay.values());
-        }
+        });
         return lines;
     }
 

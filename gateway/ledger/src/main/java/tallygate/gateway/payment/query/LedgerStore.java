@@ -67,11 +67,14 @@ public interface LedgerStore {
     List<LedgerRow> page(Filter filter, Optional<Cursor> after, int limit);
 
     /**
-     * Reads every entry of the period.
+     * The sums of each period. An account, kind and currency may have several.
      *
-     * @param until exclusive
+     * @param periods in ascending order. One that is not summarised yet is read with one statement, so keep each to a day.
      */
-    List<Sum> sums(Instant from, Instant until, boolean isTest);
+    Map<Period, List<Sum>> sums(List<Period> periods, boolean isTest);
+
+    /** Reads the period's entries, and makes sure that {@link #sums} agrees with them. */
+    void checkSums(Period period);
 
     /** By currency, how many of the order's effects have no entry because their amount is not known. */
     Map<String, Long> unknownAmounts(String order);

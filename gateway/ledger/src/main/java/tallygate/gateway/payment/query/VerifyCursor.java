@@ -22,7 +22,8 @@ public record VerifyCursor(Step step, Instant cutoff, long rowSum, long taskSum,
         ROW_SUM,
         ROWS,
         TASK_SUM,
-        TASKS
+        TASKS,
+        HOUR_SUMS
     }
 
     public static VerifyCursor start(Instant now) {
@@ -59,7 +60,8 @@ public record VerifyCursor(Step step, Instant cutoff, long rowSum, long taskSum,
             case ROW_SUM -> at(Step.ROWS, rowSum == 0 ? position : "");
             case ROWS -> at(Step.TASK_SUM, "");
             case TASK_SUM -> at(Step.TASKS, taskSum == 0 ? position : "");
-            case TASKS -> Optional.empty();
+            case TASKS -> at(Step.HOUR_SUMS, "");
+            case HOUR_SUMS -> Optional.empty();
         };
     }
 

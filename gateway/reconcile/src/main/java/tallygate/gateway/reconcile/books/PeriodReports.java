@@ -336,14 +336,24 @@ public final class PeriodReports {
         return new PeriodReport.Day(day.day(), day.status(), day.openDiscrepancies(), reasons);
     }
 
+    /** For figures that are to be kept: reads the entries, where {@link #refresh} relies on their stored sums. */
+    public void checkSums(Account account, Period period) {
+        ledger.checkSums(times(account, period));
+    }
+
+    private static tallygate.gateway.payment.query.Period times(Account account, Period days) {
+        return new tallygate.gateway.payment.query.Period(
+                account.day(days.first()).from(), account.day(days.last()).to());
+    }
+
     /** The ledger's live sums by currency. */
     Map<String, Map<Category, BigDecimal>> booked(Account account, List<LocalDate> days) {
         Map<String, Map<Category, BigDecimal>> booked = new TreeMap<>();
         List<String> names = names(account);
-        // One query a day stays within the statement timeout.
-        for (LocalDate day : days) {
-            for (LedgerStore.Sum sum :
-                    ledger.sums(account.day(day).from(), account.day(day).to(), false)) {
+        for (List<LedgerStore.Sum> ofDay : ledger.sums(
+                        days.stream().map(day -> times(account, Period.of(day))).toList(), false)
+                .values()) {
+            for (LedgerStore.Sum sum : ofDay) {
                 if (names.contains(sum.account())) {
                     String currency = sum.amount().currency();
                     add(

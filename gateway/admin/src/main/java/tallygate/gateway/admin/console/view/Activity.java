@@ -28,11 +28,6 @@ public record Activity(List<Day> days, boolean isComplete, boolean isTest) {
             return net;
         }
 
-        /** How many rows the database read for it. */
-        public long rows() {
-            return totals.stream().mapToLong(LedgerStore.Sum::entries).sum();
-        }
-
         public String address(PageContext context) {
             return "/payments/totals?from=" + date + "&through=" + date + "&zone="
                     + LocalUrls.encode(context.zone().getId());
