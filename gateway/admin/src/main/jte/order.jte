@@ -1,3 +1,4 @@
+@import tallygate.gateway.admin.console.view.DiscrepancyKinds
 @import tallygate.gateway.admin.api.OrderQueryWording
 @import tallygate.gateway.admin.console.view.OrderView
 @import tallygate.gateway.admin.console.view.PageContext
@@ -14,7 +15,7 @@
 @for(var open : order.discrepancies())
 @template.openDiscrepancy(context, open)
 @endfor
-@for(var answered : view.answered())<p class="say"><bdi>${context.truncate(OrderView.detail(context, answered), 600)}</bdi> <a href="/discrepancies/${answered.id()}"><bdi>${context.text("order.answered-by", context.truncate(answered.resolvedBy(), 64), context.truncate(context.text(answered.resolution()), 200))}</bdi></a></p>
+@for(var answered : view.answered())<p class="say"><bdi>${context.truncate(OrderView.detail(context, answered), 600)}</bdi> <a href="/discrepancies/${answered.id()}"><bdi>${context.text("order.answered-by", context.truncate(answered.resolvedBy(), 64), context.text(DiscrepancyKinds.answer(answered)), context.truncate(context.text(answered.resolution()), 200))}</bdi></a></p>
 @endfor
 @for(var missing : view.rejected())<div class="say wait"><h2><a href="/rejected/${missing.request()}">${context.text("rejected.of-order")}</a></h2><p><bdi>${context.text("rejected.of-order-text", context.money(missing.deltaMinor(), missing.currency()), context.time(missing.firstAt()))}</bdi></p></div>
 @endfor

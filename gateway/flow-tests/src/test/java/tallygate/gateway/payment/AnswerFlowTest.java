@@ -30,6 +30,7 @@ import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.SteppedGateway.CommandResult;
 import tallygate.gateway.stepped.StubReceiver;
 import tallygate.gateway.stepped.badday.Console;
+import tallygate.imitation.StripeEvents;
 
 /** A report is open while it is true, each answer can be taken back, and the console says only what has happened. */
 @Tag("slow")
@@ -507,6 +508,84 @@ class AnswerFlowTest {
         assertLedgerAddsUp();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRejectedRefundIsShownOnTheOrderOfItsPayment(boolean isPaymentRejectedToo) throws Exception {
+        start("");
+        String payment = gateway.payment("A", 990);
+        String refund = StripeEvents.event(
+                "evt_re",
+                "refund.created",
+                gateway.now(),
+                StripeEvents.moneyBack("re_1", "refund", "A", 490, "succeeded"));
+        gateway.stripe(
+                gateway.node(), "shop", payment, isPaymentRejectedToo ? "whsec_b3RoZXI=" : SteppedGateway.SECRET);
+        gateway.advance(ofSeconds(20));
+        gateway.stripe(gateway.node(), "shop", refund, "whsec_b3RoZXI=");
+        gateway.advance(ofSeconds(20));
+        gateway.stripe("shop", payment);
+        gateway.advance(ofSeconds(20));
+
+        assertThat(Console.text(order("A")))
+                .contains("A webhook about this order was rejected")
+                .containsPattern("It states USD .4\\.90");
+    }
+
+    @Test
+    void aRefundThatTheShopIsSaidToHaveIsShownOnItsPaidOrderUntilTheLedgerHasIt() throws Exception {
+        start("");
+        shop.intent("A", 4500);
+        gateway.advance(ofSeconds(10));
+        reconcile("A 45.00", "A -4.90 re_1");
+        console.signIn();
+        press(
+                "/discrepancies/" + gateway.number("SELECT id FROM discrepancy WHERE reference = 'refunded:re_1'"),
+                "The shop has this refund");
+
+        assertThat(Console.text(order("A"))).contains("EUR 4.90", "The shop has this refund");
+
+        shop.refund("A", "re_1", 490);
+        gateway.advance(ofSeconds(10));
+        press(page("booked-by-hand"), "Same money");
+        assertThat(Console.text(order("A"))).doesNotContain("The shop has this refund");
+    }
+
+    @Test
+    void anAnswerIsTakenBackWhileItHoldsTheWebhook() throws Exception {
+        start("");
+        reconcile("A 45.00");
+        press(page("callback-missing"), "The shop has this payment");
+        shop.intent("A", 4500);
+        gateway.advance(ofSeconds(10));
+        assertThat(received()).isEmpty();
+
+        press(page("callback-missing"), "The shop does not have it after all");
+        assertThat(received()).isEqualTo(Map.of("A", 4500L));
+
+        gateway.advance(ofMinutes(1));
+        assertThat(open()).isEmpty();
+        assertLedgerAddsUp();
+    }
+
+    @Test
+    void theOverviewShowsAReasonThatIsEncrypted() throws Exception {
+        startWith(CONFIG.formatted("")
+                + "privacy: { keys: [{ id: k, key: \"AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=\" }] }\n");
+        var refusal =
+                new StubReceiver.Reply(422, Map.of("Tallygate-Failure", "refused"), "{\"reason\":\"order is locked\"}");
+        gateway.receiver().respond("/orders", _ -> refusal);
+        shop.intent("A", 4500);
+        gateway.advance(ofMinutes(3));
+        console.signIn();
+
+        for (String page : List.of("/", "/alerts")) {
+            assertThat(Console.text(console.get(page).body()))
+                    .as(page)
+                    .contains("order is locked")
+                    .doesNotContain("encrypted reason");
+        }
+    }
+
     @Test
     void aRejectedPaymentStaysInSightUntilItIsStoredOrDismissed() throws Exception {
         start("");
@@ -646,7 +725,7 @@ class AnswerFlowTest {
         press(page, "The shop has this payment");
 
         assertThat(console.get("/payments?q=A").status()).isEqualTo(303);
-        assertThat(console.get("/order?orderId=A").body()).contains(page + "\"", "Answered by on-call", "12.00");
+        assertThat(console.get("/order?orderId=A").body()).contains(page + "\"", "on-call answered", "12.00");
     }
 
     @Test

@@ -49,7 +49,7 @@ public record AlertWording(Language language) {
     static final String BEGAN = "began";
 
     /** The fact that holds an error of the fault. */
-    static final String ERROR = "error";
+    public static final String ERROR = "error";
 
     /** The fact that holds an order that the alert is about. */
     public static final String ORDER = "biz_id";
@@ -167,7 +167,7 @@ public record AlertWording(Language language) {
         return "text." + name + ".sentence";
     }
 
-    static Sentence error(Map<String, String> facts, String name) {
+    public static Sentence error(Map<String, String> facts, String name) {
         String english = facts.getOrDefault(name, "");
         return english.isEmpty() ? Sentence.EMPTY : ErrorText.read(english, facts.getOrDefault(sentenceFact(name), ""));
     }

@@ -82,13 +82,13 @@ public final class DiscrepancyMoves {
                         && (saga.status() == SagaStatus.CREATED || saga.status() == SagaStatus.RUNNING));
     }
 
-    /** Whether the ledger has the movement that a discrepancy calls missing. */
+    /** Whether the ledger has the movement that a discrepancy calls missing. A held webhook is not in it yet. */
     public boolean isInLedger(DiscrepancyRow missing) {
         return statements
                 .byEffects(missing.finding().source(), List.of(missing.finding().reference()))
                 .values()
                 .stream()
-                .anyMatch(local -> !local.isVoided());
+                .anyMatch(local -> local.isEntered() && !local.isVoided());
     }
 
     /** Waits a moment, so that the next page shows the result. The change that it follows is stored either way. */

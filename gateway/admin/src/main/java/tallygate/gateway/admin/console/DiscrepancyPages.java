@@ -376,6 +376,11 @@ public final class DiscrepancyPages {
 
     private AdminResponse transition(AdminRequest call, DiscrepancyMove move) {
         return switch (moves.move(call.id("id"), seenVersion(call), move, call.actor())) {
+            // It may close by itself before the next page is shown.
+            case DiscrepancyStore.Moved.Made made
+            when move instanceof DiscrepancyMove.Reopen ->
+                Notice.done("notice.answer-taken-back")
+                        .showOn(call, "/discrepancies/" + made.after().id());
             case DiscrepancyStore.Moved.Made made ->
                 Notice.done(
                                 "notice.discrepancy-state",

@@ -34,9 +34,11 @@ import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.operations.TimelineEntry;
 import tallygate.gateway.payment.Correction;
+import tallygate.gateway.payment.hand.AdjustmentPlanner;
 import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.payment.query.LoggedCorrection;
 import tallygate.gateway.privacy.Masking;
+import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
@@ -169,9 +171,21 @@ public final class TaskPages {
                                 describe(call, tasks),
                                 corrections,
                                 orders.rejectedOf(order.id()),
-                                order.summary().isEmpty() ? orders.answeredOf(order.id()) : List.of(),
+                                answeredOutsideLedger(order),
                                 isCorrected,
                                 askable)));
+    }
+
+    /** An answer is all that is known of an order without a payment, and of money that the ledger lacks. */
+    private List<DiscrepancyRow> answeredOutsideLedger(PaymentListApi.Order order) {
+        Set<String> entered = order.ledger().entries().stream()
+                .map(entry -> EffectKeys.effect(entry.effectKey()))
+                .collect(Collectors.toSet());
+        return orders.answeredOf(order.id()).stream()
+                .filter(row -> order.summary().isEmpty()
+                        || (AdjustmentPlanner.acceptance(row).isPresent()
+                                && !entered.contains(row.finding().reference())))
+                .toList();
     }
 
     private AdminResponse delivery(AdminRequest call) {

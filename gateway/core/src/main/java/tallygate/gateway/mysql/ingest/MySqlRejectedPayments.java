@@ -52,6 +52,14 @@ public final class MySqlRejectedPayments implements RejectedPayments {
          WHERE id = ? AND claim = %d
         """.formatted(UNREAD);
 
+    private static final String READ_WITHOUT_ORDER_AGAIN =
+            "UPDATE rejected_callback SET claim = " + UNREAD + " WHERE claim = " + LIKELY + " AND order_id = ''";
+    private static final String ORDER_OF_PAYMENT = """
+        (SELECT id, biz_id FROM async_task FORCE INDEX (k_txn) WHERE provider_txn_id = ? AND source = ? AND biz_id <> '')
+        UNION ALL
+        (SELECT id, biz_id FROM async_task FORCE INDEX (k_payment) WHERE payment_ref = ? AND source = ? AND biz_id <> '')
+        ORDER BY id DESC LIMIT 1
+        """;
     private static final String END = "UPDATE rejected_callback SET claim = " + ENDED + " WHERE id = ?";
 
     /** A task expires, so that its payment is stored has to be remembered. */
@@ -151,9 +159,11 @@ public final class MySqlRejectedPayments implements RejectedPayments {
                 database.update("read rejection", END, id);
             }
         }
-        database.list("find stored rejections", row -> row.getLong("id"), STORED)
-                .forEach(id -> database.update("end rejection", END, id));
-        return next.size() == PAGE;
+        List<Long> stored = database.list("find stored rejections", row -> row.getLong("id"), STORED);
+        stored.forEach(id -> database.update("end rejection", END, id));
+        // A refund that names no order gets that of its payment, which may be among these.
+        boolean rereads = !stored.isEmpty() && database.update("read rejections again", READ_WITHOUT_ORDER_AGAIN) > 0;
+        return rereads || next.size() == PAGE;
     }
 
     /** @return false if the request reports no movement of money */
@@ -194,11 +204,30 @@ public final class MySqlRejectedPayments implements RejectedPayments {
                 IdColumns.column(endpoint.account()),
                 IdColumns.column(event.eventId()),
                 IdColumns.column(endpoint.account() + ":" + effect),
-                IdColumns.column(event.bizId()),
+                orderOf(endpoint, event),
                 event.amountMinor().stream().map(minor -> sign * minor).findAny(),
                 TextColumns.truncate(event.currency(), 16),
                 id);
         return true;
+    }
+
+    /** The order that the event names, or else that of its stored payment. */
+    private byte[] orderOf(Endpoint endpoint, PaymentEvent event) {
+        byte[] named = IdColumns.column(event.bizId());
+        if (named.length > 0 || event.facts().paymentId().isEmpty()) {
+            return named;
+        }
+        byte[] payment = IdColumns.column(event.facts().paymentId());
+        byte[] account = IdColumns.column(endpoint.account());
+        return database.first(
+                        "find order of payment",
+                        row -> row.bytes("biz_id"),
+                        ORDER_OF_PAYMENT,
+                        payment,
+                        account,
+                        payment,
+                        account)
+                .orElse(named);
     }
 
     private static int sign(Endpoint endpoint, String effect) {

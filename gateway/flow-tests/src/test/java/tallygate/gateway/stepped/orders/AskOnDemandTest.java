@@ -95,8 +95,8 @@ class AskOnDemandTest {
         shop.waits(ofSeconds(10));
 
         assertThat(first.out().strip())
-                .isEqualTo(
-                        "till1: Paid CNY 19.90 at " + paidAt + ". No webhook had come, so the payment was recovered.");
+                .isEqualTo("till1: Paid CNY 19.90 at " + paidAt
+                        + ". No webhook had been accepted, so the payment was recovered.");
         assertThat(second.out()).contains("\"answer\":\"known\"", "\"amountMinor\":1990", "\"paidAt\":\"" + paidAt);
         assertThat(List.of(first.exit(), second.exit())).containsOnly(0);
         assertThat(shop.booked()).isEqualTo(Map.of(ORDER, 1990L)).isEqualTo(gateway.ledger());
@@ -242,7 +242,7 @@ class AskOnDemandTest {
                 .contains("order-query", "till1: recovered");
         assertThat(List.of("/tasks/" + task, "/order?orderId=" + ORDER))
                 .allSatisfy(page -> assertThat(console.get(page).body())
-                        .contains("till1: No webhook had come")
+                        .contains("till1: No webhook had been accepted")
                         .doesNotContain(BUTTON));
     }
 

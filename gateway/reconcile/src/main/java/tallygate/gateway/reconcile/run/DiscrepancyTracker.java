@@ -123,7 +123,10 @@ final class DiscrepancyTracker {
         of(reference).forEach((kind, found) -> {
             if (which.test(kind)
                     && store.explain(
-                            account.source(), reference, kind, Sentence.of("note.now-by-statement", now, day))) {
+                            account.source(),
+                            reference,
+                            kind,
+                            Sentence.of("note.now-by-statement", MatchResult.label(now), day))) {
                 found.day().ifPresent(changedDays::add);
             }
         });

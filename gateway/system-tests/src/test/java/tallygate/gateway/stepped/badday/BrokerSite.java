@@ -35,7 +35,7 @@ final class BrokerSite extends Site {
             case AWAY -> "broker|Redis|Kafka";
             case HANGS -> "no result";
             // The consumer's words may name a customer, and init turns encryption on.
-            case THROWS -> "encrypted reason [0-9.]+, shown in the console";
+            case THROWS -> "encrypted reason [0-9.]+; open the delivery";
             default -> REFUSED_ORDER;
         };
     }

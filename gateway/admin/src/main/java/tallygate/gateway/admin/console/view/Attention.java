@@ -114,7 +114,7 @@ public final class Attention {
         List<String> parts =
                 new ArrayList<>(List.of(context.label("severity", alert.severity()), context.ago(alert.since())));
         parts.addAll(context.alertWording().facts(alert.facts()));
-        return String.join(" · ", parts);
+        return withReason(context, String.join(" · ", parts), AlertWording.error(alert.facts(), AlertWording.ERROR));
     }
 
     /** Takes the alerts that an item stands for, so that they get no item of their own. */
@@ -164,8 +164,14 @@ public final class Attention {
                 .map(alert -> context.alertTitle(alert.kind()))
                 .distinct()
                 .collect(Collectors.joining(", "));
-        return Stream.concat(wording.firstLines(incident).stream(), Stream.of(wording.text("evidence", kinds)))
+        String cause = Stream.concat(wording.firstLines(incident).stream(), Stream.of(wording.text("evidence", kinds)))
                 .collect(Collectors.joining(" · "));
+        return withReason(context, cause, incident.error().orElse(Sentence.EMPTY));
+    }
+
+    /** An alert's text is made for other systems, so it quotes the error with the shop's reason encrypted. */
+    private static String withReason(PageContext context, String text, Sentence error) {
+        return text.replace(error.in(context.alertWording().language()), context.text(error));
     }
 
     private AlertView view(Alert alert, Incident incident) {

@@ -19,7 +19,7 @@ import tallygate.gateway.task.TaskRow;
  * An order's page.
  *
  * @param order its id is empty on the page of a delivery that has no order
- * @param answered the accepted discrepancies of an order without a payment, which may be all that is known of its money
+ * @param answered the accepted discrepancies about money that the ledger lacks
  * @param isCorrected the reader has just made a correction, which booking enters a moment later
  * @param askable the accounts that can be asked about it; empty once it has a payment and no discrepancy
  */
