@@ -23,6 +23,13 @@ public interface BoundProvider {
      */
     Judgement judge(RawRequest request, Optional<Instant> at);
 
+    /** The id of the key whose signature the request has, whatever it says. Empty if no key of the endpoint fits. */
+    default Optional<String> signingKey(RawRequest request) {
+        return judge(request, Optional.empty()) instanceof Judgement.Genuine genuine
+                ? Optional.of(genuine.keyId())
+                : Optional.empty();
+    }
+
     /** The response that makes the provider retry, usually 503. */
     Answer tryAgain();
 

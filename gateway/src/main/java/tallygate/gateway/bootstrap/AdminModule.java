@@ -434,9 +434,9 @@ public final class AdminModule {
                         reconciliation.statementService()::account,
                         this::coverage)
                 .routes());
-        routes.addAll(
-                new DiscrepancyPages(views, discrepancies, stores.ledger(), stores.admin(), sagaAdmin(), responseForms)
-                        .routes());
+        routes.addAll(new DiscrepancyPages(
+                        views, discrepancies, stores.ledger(), stores.admin(), sagaAdmin(), responseForms, approvals())
+                .routes());
         routes.addAll(new StatementPages(
                         views,
                         stores.reconcile().statements(),
@@ -508,7 +508,8 @@ public final class AdminModule {
 
         // Endpoints and their keys
         routes.addAll(new RejectedApi(keyService, stores.admin(), stores.rejectedPayments()).routes());
-        routes.addAll(new KeysApi(keyService, candidateKeys, stores.revocations()).routes());
+        routes.addAll(
+                new KeysApi(keyService, candidateKeys, stores.revocations(), new TimedScans(runtime.clock())).routes());
         routes.addAll(new RejectedPages(views, keyService, stores.rejectedPayments()).routes());
         routes.addAll(new EndpointsApi(endpoints).routes());
         routes.addAll(new EndpointPages(

@@ -92,6 +92,11 @@ final class EndpointProvider implements BoundProvider {
     }
 
     @Override
+    public Optional<String> signingKey(RawRequest request) {
+        return provider.signingKey(request);
+    }
+
+    @Override
     public boolean canMarkSamples() {
         return rules.samples().hasSecret();
     }

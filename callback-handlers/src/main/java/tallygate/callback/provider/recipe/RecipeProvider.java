@@ -61,6 +61,17 @@ final class RecipeProvider implements BoundProvider {
         }
     }
 
+    @Override
+    public Optional<String> signingKey(RawRequest request) {
+        try {
+            return new Verification(modes).of(new Scope(request, endpoint)) instanceof SignatureResult.Valid signed
+                    ? Optional.of(signed.keyId())
+                    : Optional.empty();
+        } catch (UnreadableException _) {
+            return Optional.empty();
+        }
+    }
+
     /** Checks timestamp and merchant, which can be trusted only after the signature. */
     private Judgement validateAndParse(Scope scope, SignatureResult.Valid signed, Optional<Instant> at)
             throws UnreadableException {

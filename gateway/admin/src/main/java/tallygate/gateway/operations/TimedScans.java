@@ -7,9 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import tallygate.gateway.ingest.keys.KeyTrial.Signed;
+import tallygate.gateway.ingest.keys.KeyTrial.SignedPage;
 import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentList;
 import tallygate.gateway.payment.query.LedgerStore.Cursor;
+import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 
 /** A store's scan reads a bounded number of rows per call. This repeats it until the page is full or the time is up. */
@@ -47,5 +51,18 @@ public final class TimedScans {
             next = part.next();
         } while (next.isPresent() && lines.size() < limit && clock.instant().isBefore(end));
         return new PaymentList.Found(lines, next);
+    }
+
+    /** Its page has no limit but the time. */
+    public SignedPage signed(Optional<TaskId> after, Function<Optional<TaskId>, SignedPage> scan) {
+        Instant end = clock.instant().plus(TIME);
+        List<Signed> signed = new ArrayList<>();
+        Optional<TaskId> next = after;
+        do {
+            SignedPage part = scan.apply(next);
+            signed.addAll(part.signed());
+            next = part.next();
+        } while (next.isPresent() && clock.instant().isBefore(end));
+        return new SignedPage(signed, next);
     }
 }

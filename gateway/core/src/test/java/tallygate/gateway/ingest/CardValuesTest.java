@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.gateway.audit.Actor;
@@ -81,7 +82,7 @@ class CardValuesTest {
         rig.deliver("evt_2 100");
         var trial = new KeyTrial(rig.store, rig.store);
         BoundProvider refusing = KeyTrialTest.stripe("whsec_other");
-        assertThat(trial.signedBy("shop", refusing, "key-1", 10))
+        assertThat(trial.signedBy("shop", refusing, "key-1", Optional.empty()).signed())
                 .singleElement()
                 .satisfies(signed -> {
                     assertThat(signed.isProven()).isFalse();

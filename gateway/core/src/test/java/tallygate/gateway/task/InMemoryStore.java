@@ -3,6 +3,7 @@ package tallygate.gateway.task;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -238,8 +239,8 @@ public final class InMemoryStore
     }
 
     @Override
-    public synchronized Optional<TaskContent> content(TaskId id) {
-        return admin.content(id);
+    public synchronized Map<TaskId, TaskContent> contents(List<TaskId> ids) {
+        return admin.contents(ids);
     }
 
     @Override

@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditRow;
@@ -29,9 +31,14 @@ final class MemoryAdmin implements AdminStore {
     }
 
     @Override
-    public Optional<TaskContent> content(TaskId id) {
-        return tasks.find(id)
-                .map(row -> new TaskContent(row.task.request(), row.task.event().content()));
+    public Map<TaskId, TaskContent> contents(List<TaskId> ids) {
+        return ids.stream()
+                .flatMap(id -> tasks.find(id).stream()
+                        .map(row -> Map.entry(
+                                id,
+                                new TaskContent(
+                                        row.task.request(), row.task.event().content()))))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     @Override

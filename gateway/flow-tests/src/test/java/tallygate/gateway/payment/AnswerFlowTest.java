@@ -279,6 +279,9 @@ class AnswerFlowTest {
         console.signIn();
         console.confirm();
         console.submit(page("callback-missing"), "The shop lacks this: deliver it", "reason=checked");
+        assertThat(console.get(page("callback-missing")).body())
+                .contains("waits for approval", "/approvals/1")
+                .doesNotContain("/deliver\"");
 
         String event = """
             {"id":"evt_A","type":"payment_intent.succeeded","livemode":true,"created":%d,

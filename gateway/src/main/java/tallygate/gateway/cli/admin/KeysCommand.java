@@ -45,8 +45,8 @@ public final class KeysCommand {
             @Mixin AdminApiMixin gateway,
             @Option(names = "--endpoint", required = true, paramLabel = "ENDPOINT") String endpoint,
             @Option(names = "--key", required = true, paramLabel = "KEY") String key) {
-        return gateway.run(
-                api -> api.get(path(endpoint) + "/" + LocalUrls.encode(key) + "/signed"), KeysCommand::callbacks);
+        String path = path(endpoint) + "/" + LocalUrls.encode(key) + "/signed";
+        return gateway.run(api -> FullPage.all(path, "callbacks", api::get), KeysCommand::callbacks);
     }
 
     @Command(mixinStandardHelpOptions = true)

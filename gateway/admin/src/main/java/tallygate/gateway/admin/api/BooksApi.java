@@ -525,17 +525,19 @@ public final class BooksApi {
                 || finding.delivery() != DiscrepancyFinding.Delivery.AVAILABLE) {
             throw ProblemException.conflict("error.not-deliverable", row.id());
         }
+        return approvals.request(deliveryOf(row), call.actor(), reason);
+    }
+
+    public static DeliverMissing deliveryOf(DiscrepancyRow missing) {
+        DiscrepancyFinding finding = missing.finding();
         long minor = finding.theirsMinor().orElse(0);
-        return approvals.request(
-                new DeliverMissing(
-                        row.id(),
-                        minor,
-                        Sentence.of(
-                                "effect.deliver",
-                                finding.reference(),
-                                Amounts.text(minor, finding.currency()),
-                                finding.bizId().isEmpty() ? "–" : finding.bizId())),
-                call.actor(),
-                reason);
+        return new DeliverMissing(
+                missing.id(),
+                minor,
+                Sentence.of(
+                        "effect.deliver",
+                        finding.reference(),
+                        Amounts.text(minor, finding.currency()),
+                        finding.bizId().isEmpty() ? "–" : finding.bizId()));
     }
 }

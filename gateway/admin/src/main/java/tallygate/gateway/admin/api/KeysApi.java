@@ -22,18 +22,27 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.ingest.keys.KeyService;
 import tallygate.gateway.ingest.keys.KeyTrial;
 import tallygate.gateway.operations.RevocationStore;
+import tallygate.gateway.operations.TimedScans;
+import tallygate.gateway.task.TaskId;
 
 /** Lists endpoint keys and their usage, and tests new keys on stored traffic. Never returns key material. */
 public final class KeysApi {
-    private static final int TASKS_SCANNED = 10_000;
+    private static final int SUSPECTS_MAX = 10_000;
+    private static final KeyTrial.SignedPage NONE = new KeyTrial.SignedPage(List.of(), Optional.empty());
     private static final int REVOCATIONS_MAX = 200;
 
     private final KeyService keyService;
     private final RevocationStore revocations;
+    private final TimedScans scans;
     private final Function<String, Binding> candidateKeys;
 
     /** @param candidateKeys binds an endpoint from the file on disk, which may not be loaded yet */
-    public KeysApi(KeyService keyService, Function<String, Binding> candidateKeys, RevocationStore revocations) {
+    public KeysApi(
+            KeyService keyService,
+            Function<String, Binding> candidateKeys,
+            RevocationStore revocations,
+            TimedScans scans) {
+        this.scans = scans;
         this.revocations = revocations;
         this.keyService = keyService;
         this.candidateKeys = candidateKeys;
@@ -75,8 +84,16 @@ public final class KeysApi {
         }
     }
 
-    /** @param suspects absent unless the endpoint has had a revocation */
-    public record Signed(String endpoint, String key, List<SignedView> callbacks, Optional<SuspectsView> suspects) {}
+    /**
+     * @param next pass it as after to go on with older webhooks; absent at the end
+     * @param suspects absent unless the endpoint has had a revocation
+     */
+    public record Signed(
+            String endpoint,
+            String key,
+            List<SignedView> callbacks,
+            Optional<String> next,
+            Optional<SuspectsView> suspects) {}
 
     /**
      * What the endpoint received under a revoked key, and nobody has released, rejected or voided.
@@ -133,6 +150,7 @@ public final class KeysApi {
                                 Permission.READ,
                                 "keys.signed",
                                 this::signed)
+                        .query(TasksApi.AFTER)
                         .responseType(Signed.class),
                 AdminRoute.post(
                                 "/api/v1/endpoints/{endpoint}/keys/try",
@@ -170,17 +188,23 @@ public final class KeysApi {
         if (id.isEmpty() && !isRevoked) {
             throw held.isEmpty() ? missing(endpoint) : ProblemException.notFound("error.no-key", endpoint, key);
         }
-        Optional<RevocationStore.Suspects> suspects = revocations.suspects(endpoint, TASKS_SCANNED);
-        // The newest tasks of a quiet endpoint may lie anywhere in the history.
-        List<SignedView> found = id
-                .flatMap(known -> isRevoked && suspects.isPresent()
-                        ? keyService.signedBy(endpoint, known, suspects.get().tasks())
-                        : keyService.signedBy(endpoint, known, TASKS_SCANNED))
-                .orElse(List.of())
-                .stream()
-                .map(SignedView::of)
-                .toList();
-        return AdminResponse.ok(new Signed(endpoint, id.orElse(key), found, suspects.map(SuspectsView::of)));
+        Optional<RevocationStore.Suspects> suspects = revocations.suspects(endpoint, SUSPECTS_MAX);
+        KeyTrial.SignedPage found = id.flatMap(known -> isRevoked && suspects.isPresent()
+                        ? keyService
+                                .signedBy(endpoint, known, suspects.get().tasks())
+                                .map(signed -> new KeyTrial.SignedPage(signed, Optional.empty()))
+                        : Optional.of(scans.signed(
+                                call.get(TasksApi.AFTER),
+                                after -> keyService
+                                        .signedBy(endpoint, known, after)
+                                        .orElse(NONE))))
+                .orElse(NONE);
+        return AdminResponse.ok(new Signed(
+                endpoint,
+                id.orElse(key),
+                found.signed().stream().map(SignedView::of).toList(),
+                found.next().map(TaskId::toString),
+                suspects.map(SuspectsView::of)));
     }
 
     private AdminResponse tryKeys(AdminRequest call) {

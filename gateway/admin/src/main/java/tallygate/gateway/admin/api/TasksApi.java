@@ -48,7 +48,7 @@ public final class TasksApi {
     private static final Parameter<Boolean> SHOP_LACKS_IT = Parameter.flag(
             "shopLacksIt",
             "true to deliver a task that was declared booked by hand, although the shop lacks its money");
-    private static final Parameter<TaskId> AFTER =
+    static final Parameter<TaskId> AFTER =
             Parameter.after(Parameter.AFTER_ID.type().map(TaskId::new));
 
     /** @param executed true if approvals are switched off, so that the request took effect at once */

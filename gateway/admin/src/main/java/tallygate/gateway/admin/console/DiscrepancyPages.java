@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import tallygate.config.text.Messages;
+import tallygate.gateway.admin.api.BooksApi;
 import tallygate.gateway.admin.api.DiscrepanciesApi;
 import tallygate.gateway.admin.api.DiscrepancyMoves;
 import tallygate.gateway.admin.api.ResponseFormsApi;
@@ -33,6 +34,8 @@ import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.operations.Approval;
+import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.payment.HandQuestion;
 import tallygate.gateway.payment.hand.AdjustmentPlanner;
 import tallygate.gateway.payment.plan.LedgerFindings;
@@ -52,6 +55,7 @@ public final class DiscrepancyPages {
 
     private final Views views;
     private final DiscrepancyMoves moves;
+    private final ApprovalStore approvals;
     private final DiscrepancyStore store;
     private final LedgerStore ledger;
     private final AdminStore tasks;
@@ -64,7 +68,9 @@ public final class DiscrepancyPages {
             LedgerStore ledger,
             AdminStore tasks,
             SagaAdminStore sagas,
-            ResponseFormsApi responseForms) {
+            ResponseFormsApi responseForms,
+            ApprovalStore approvals) {
+        this.approvals = approvals;
         this.responseForms = responseForms;
         this.sagas = sagas;
         this.ledger = ledger;
@@ -279,7 +285,16 @@ public final class DiscrepancyPages {
         if (finding.delivery() == DiscrepancyFinding.Delivery.APPROVED) {
             return list.note(text.get("deliver.approved"), "wait");
         }
-        if (finding.delivery() == DiscrepancyFinding.Delivery.AVAILABLE) {
+        boolean isDeliverable = finding.delivery() == DiscrepancyFinding.Delivery.AVAILABLE
+                && approvals.accepts(BooksApi.deliveryOf(discrepancy));
+        Optional<Approval> requested =
+                isDeliverable ? approvals.findOpen(BooksApi.deliveryOf(discrepancy)) : Optional.empty();
+        if (requested.isPresent()) {
+            list.note(text.get("deliver.requested"), "wait")
+                    .link(
+                            text.get("deliver.request"),
+                            "/approvals/" + requested.get().id());
+        } else if (isDeliverable) {
             list.choice(
                     context.text("answer.deliver"),
                     context.text(

@@ -12,6 +12,7 @@ import tallygate.gateway.ingest.CallbackIntake;
 import tallygate.gateway.ingest.Reverification;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
+import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.admin.AdminStore;
 import tallygate.gateway.task.intake.RejectedRequest;
@@ -92,9 +93,9 @@ public final class KeyService {
     }
 
     /** What a key of an endpoint has signed, newest first; empty when there is no such endpoint. */
-    public Optional<List<KeyTrial.Signed>> signedBy(String endpoint, String keyId, int limit) {
+    public Optional<KeyTrial.SignedPage> signedBy(String endpoint, String keyId, Optional<TaskId> after) {
         return Optional.ofNullable(bound().get(endpoint))
-                .map(running -> trial.signedBy(endpoint, running, keyId, limit));
+                .map(running -> trial.signedBy(endpoint, running, keyId, after));
     }
 
     /** Those of the tasks that the key has signed; empty when there is no such endpoint. */

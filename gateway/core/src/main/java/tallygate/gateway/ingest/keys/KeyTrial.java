@@ -2,16 +2,20 @@ package tallygate.gateway.ingest.keys;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.Judgement;
 import tallygate.gateway.ingest.UnsignedNotifications;
 import tallygate.gateway.privacy.CvvRedactor;
 import tallygate.gateway.task.RecoveredRequests;
 import tallygate.gateway.task.TaskContent;
+import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.admin.AdminStore;
 import tallygate.gateway.task.admin.TaskQuery;
@@ -23,6 +27,9 @@ import tallygate.signature.Reason;
 /** Verifies recorded callbacks against candidate keys, and finds those that one key signed. Read-only; may block. */
 public final class KeyTrial {
     private static final int PAGE = 100;
+    /** Keeps the largest requests from filling the heap. */
+    private static final int FETCHED = 16;
+
     private static final int LISTED_MAX = 100;
 
     /**
@@ -75,14 +82,15 @@ public final class KeyTrial {
         Map<Long, String> lost = new TreeMap<>();
         List<TaskRow> rows = newest(endpoint, limit);
         int stored = 0;
-        for (TaskRow row : rows) {
-            Optional<RawRequest> request = request(row).filter(KeyTrial::isWebhook);
-            if (request.isPresent()) {
+        for (Iterator<Stored> each = requests(rows).iterator(); each.hasNext(); ) {
+            Stored one = each.next();
+            TaskRow row = one.task();
+            if (isWebhook(one.request())) {
                 stored++;
-                switch (verify(next, request.get(), row.createdAt())) {
+                switch (verify(next, one.request(), row.createdAt())) {
                     case Judgement.Genuine genuine -> byKey.merge(genuine.keyId(), 1, Integer::sum);
                     case Judgement.Refused refused -> {
-                        if (CvvRedactor.isMarked(request.get())) {
+                        if (CvvRedactor.isMarked(one.request())) {
                             stored--;
                         } else if (lost.size() < LISTED_MAX) {
                             lost.put(row.id().value(), refused.reason().code() + ": " + refused.detail());
@@ -104,33 +112,33 @@ public final class KeyTrial {
         return new Report(stored, kept.size(), byKey, lost, gained);
     }
 
+    /** @param next present if older tasks remain */
+    public record SignedPage(List<Signed> signed, Optional<TaskId> next) {}
+
     /**
-     * Lists the stored callbacks that a key signed, newest first, for review after a leak.
+     * Finds the callbacks that a key signed among the endpoint's next tasks, newest first, for review after a leak.
      *
      * @param running the endpoint's provider, which still has the key
      * @param keyId as in the key metric
-     * @param limit maximum callbacks to examine
      */
-    public List<Signed> signedBy(String endpoint, BoundProvider running, String keyId, int limit) {
-        return signedBy(running, keyId, newest(endpoint, limit));
+    public SignedPage signedBy(String endpoint, BoundProvider running, String keyId, Optional<TaskId> after) {
+        TaskQuery query = TaskQuery.newest(PAGE).ofEndpoint(endpoint);
+        AdminStore.ScanResult page = tasks.scan(after.map(query::after).orElse(query));
+        List<TaskRow> rows = page.tasks();
+        return new SignedPage(
+                signedBy(running, keyId, rows),
+                rows.size() == PAGE ? Optional.of(rows.getLast().id()) : page.end());
     }
 
     /** Those of the tasks whose callback the key signed. */
     List<Signed> signedBy(BoundProvider running, String keyId, List<TaskRow> rows) {
         List<Signed> found = new ArrayList<>();
-        for (TaskRow row : rows) {
-            Optional<RawRequest> request = request(row);
-            if (request.isEmpty()) {
-                continue;
+        requests(rows).forEach(stored -> {
+            Optional<String> key = running.signingKey(stored.request());
+            if (key.map(keyId::equals).orElseGet(() -> CvvRedactor.isMarked(stored.request()))) {
+                found.add(new Signed(stored.task(), keyId, key.isPresent()));
             }
-            if (running.judge(request.get(), Optional.empty()) instanceof Judgement.Genuine genuine) {
-                if (genuine.keyId().equals(keyId)) {
-                    found.add(new Signed(row, keyId, true));
-                }
-            } else if (CvvRedactor.isMarked(request.get())) {
-                found.add(new Signed(row, keyId, false));
-            }
-        }
+        });
         return found;
     }
 
@@ -145,11 +153,20 @@ public final class KeyTrial {
         return isTime ? provider.judge(request, Optional.empty()) : judgement;
     }
 
-    /** Empty if retention removed the request or the task did not come from a signed callback. */
-    private Optional<RawRequest> request(TaskRow row) {
-        return row.provider().isEmpty() || row.eventId().startsWith(UnsignedNotifications.PREFIX)
-                ? Optional.empty()
-                : tasks.content(row.id()).map(TaskContent::request);
+    private record Stored(TaskRow task, RawRequest request) {}
+
+    /** Fetches a page at a time. Leaves out what retention has removed, and what did not come from a signed callback. */
+    private Stream<Stored> requests(List<TaskRow> rows) {
+        return rows.stream()
+                .filter(row -> !row.provider().isEmpty() && !row.eventId().startsWith(UnsignedNotifications.PREFIX))
+                .gather(Gatherers.windowFixed(FETCHED))
+                .flatMap(page -> {
+                    Map<TaskId, TaskContent> contents =
+                            tasks.contents(page.stream().map(TaskRow::id).toList());
+                    return page.stream()
+                            .flatMap(row -> Stream.ofNullable(contents.get(row.id()))
+                                    .map(content -> new Stored(row, content.request())));
+                });
     }
 
     /** False for an adjustment, a correction and a recovered event, which no provider has signed. */

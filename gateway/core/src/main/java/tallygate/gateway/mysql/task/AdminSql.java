@@ -29,8 +29,10 @@ public final class AdminSql {
            FOR UPDATE
         """;
 
-    public static final String CONTENT = "SELECT " + PayloadRows.COLUMNS
-            + ", payment_flags, payment_facts FROM async_task WHERE id = ? AND payload IS NOT NULL";
+    public static final MultiRowSql CONTENTS = MultiRowSql.of(
+            "SELECT id, " + PayloadRows.COLUMNS
+                    + ", payment_flags, payment_facts FROM async_task WHERE id IN ((…)) AND payload IS NOT NULL",
+            "?");
 
     /**
      * For a row of {@code retention_mark}: the highest task id that its passes may have reached. Versions before 0.5.0

@@ -2,7 +2,9 @@ package tallygate.gateway.mysql.task;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -11,6 +13,7 @@ import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.PayloadRows;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.encryption.UnreadableException;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
@@ -113,14 +116,22 @@ public final class TaskRows {
     /** @throws StoreException REFUSED if it cannot be decrypted */
     public static Optional<TaskContent> content(JdbcSession session, TaskId id, PayloadCipher cipher)
             throws SQLException {
-        try (Row rows = session.prepare(AdminSql.CONTENT, id).rows()) {
-            if (!rows.next()) {
-                return Optional.empty();
+        return Optional.ofNullable(contents(session, List.of(id), cipher).get(id));
+    }
+
+    /** Leaves out the tasks without a payload. */
+    public static Map<TaskId, TaskContent> contents(JdbcSession session, List<TaskId> ids, PayloadCipher cipher)
+            throws SQLException {
+        Map<TaskId, TaskContent> contents = new HashMap<>();
+        Batches.forEach(session, AdminSql.CONTENTS, ids, row -> {
+            var id = new TaskId(row.getLong("id"));
+            try {
+                TaskContent own = PayloadRows.read(row, id.value(), cipher).content();
+                contents.put(id, new BatchRequests(session, cipher).restore(own, PaymentColumns.read(row)));
+            } catch (UnreadableException e) {
+                throw new StoreException(StoreException.Kind.REFUSED, "task " + id + ": " + e.getMessage());
             }
-            TaskContent own = PayloadRows.read(rows, id.value(), cipher).content();
-            return Optional.of(new BatchRequests(session, cipher).restore(own, PaymentColumns.read(rows)));
-        } catch (UnreadableException e) {
-            throw new StoreException(StoreException.Kind.REFUSED, "task " + id + ": " + e.getMessage());
-        }
+        });
+        return contents;
     }
 }

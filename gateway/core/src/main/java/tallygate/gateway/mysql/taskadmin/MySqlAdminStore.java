@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
@@ -81,8 +82,8 @@ public final class MySqlAdminStore implements AdminStore {
     }
 
     @Override
-    public Optional<TaskContent> content(TaskId id) {
-        return transactor.read("task content", session -> TaskRows.content(session, id, cipher));
+    public Map<TaskId, TaskContent> contents(List<TaskId> ids) {
+        return transactor.read("task content", session -> TaskRows.contents(session, ids, cipher));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package tallygate.gateway.task.admin;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
@@ -19,7 +20,12 @@ public interface AdminStore {
     }
 
     /** The request and content; empty when there is no such task or retention has emptied it. */
-    Optional<TaskContent> content(TaskId id);
+    default Optional<TaskContent> content(TaskId id) {
+        return Optional.ofNullable(contents(List.of(id)).get(id));
+    }
+
+    /** As {@link #content}, for a page of tasks. */
+    Map<TaskId, TaskContent> contents(List<TaskId> ids);
 
     /** One page, newest first; the next page is asked with {@link TaskQuery#after}. */
     List<TaskRow> list(TaskQuery query);

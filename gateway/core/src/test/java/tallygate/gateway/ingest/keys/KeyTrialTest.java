@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -124,9 +125,8 @@ public class KeyTrialTest {
     void listsCallbacksSignedByKeyNewestFirst() {
         BoundProvider running = stripe(OLD, NEW);
         String leaked = running.keys().getFirst().id();
-        assertThat(trial.signedBy("shop", running, leaked, 500))
-                .extracting(signed -> signed.task().eventId())
-                .containsExactly("evt_2", "evt_1");
-        assertThat(trial.signedBy("shop", running, leaked, 2)).hasSize(1);
+        KeyTrial.SignedPage page = trial.signedBy("shop", running, leaked, Optional.empty());
+        assertThat(page.signed()).extracting(signed -> signed.task().eventId()).containsExactly("evt_2", "evt_1");
+        assertThat(page.next()).isEmpty();
     }
 }
