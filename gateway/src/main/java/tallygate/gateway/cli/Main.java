@@ -91,12 +91,15 @@ public final class Main {
     public static void main(String[] args) {
         // Some locales have digits of their own, which must not reach SQL, URLs or keys.
         Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
+        // Spares picocli the search for Groovy and for JDBC's types.
+        System.setProperty("picocli.disable.closures", "true");
+        System.setProperty("picocli.converters.excludes", "java.sql.*");
         System.exit(commandLine(args).execute(args));
     }
 
     /**
      * Registers only the named command, if any, because reading the annotations of all takes a fifth of the startup
-     * time.
+     * time. The list of commands needs only their names.
      */
     public static CommandLine commandLine(String... args) {
         List<String> words = List.of(args);
@@ -105,7 +108,13 @@ public final class Main {
         List<Class<?>> named =
                 all.stream().filter(type -> words.indexOf(name(type)) == 0).toList();
         CommandLine line = new CommandLine(new Main());
-        (named.isEmpty() ? all : named).forEach(line::addSubcommand);
+        if (words.equals(List.of("--help")) || words.equals(List.of("-h"))) {
+            all.stream()
+                    .filter(type -> !type.getAnnotation(Command.class).hidden())
+                    .forEach(type -> line.addSubcommand(name(type), CommandLine.Model.CommandSpec.create()));
+        } else {
+            (named.isEmpty() ? all : named).forEach(line::addSubcommand);
+        }
         line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
         line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Main::groupedCommands);
         line.setCaseInsensitiveEnumValuesAllowed(true);

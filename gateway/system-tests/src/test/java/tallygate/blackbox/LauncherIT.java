@@ -1,13 +1,17 @@
 package tallygate.blackbox;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -113,7 +117,7 @@ class LauncherIT {
         }
 
         List<String> options = Deployment.run(
-                        folder, Map.of("JAVA_HOME", folder.toString()), List.of("sh", launcher.toString(), "--version"))
+                        folder, Map.of("JAVA_HOME", folder.toString()), List.of("sh", launcher.toString(), "serve"))
                 .text()
                 .lines()
                 .toList();
@@ -161,9 +165,85 @@ class LauncherIT {
     void findsItsFolderWithCdpathExported() {
         Path home = RunningGateway.launcher().getParent().getParent();
 
-        var said = Deployment.run(home, Map.of("CDPATH", ".:" + folder), List.of("sh", "bin/tallygate", "--version"));
+        var said = Deployment.run(home, Map.of("CDPATH", ".:" + folder), List.of("sh", "bin/tallygate", "--help"));
 
-        assertThat(said.text()).startsWith("tallygate ");
+        assertThat(said.text()).contains("Usage: tallygate");
+    }
+
+    /** A Java that prints its options, and writes the files that they name. */
+    private String runWithCache(Path cache, String command) throws IOException {
+        Path bin = folder.resolve("bin");
+        if (Files.notExists(bin)) {
+            fakePrograms(Map.of("java", """
+                echo "$@"
+                for option; do
+                  case $option in
+                    -XX:DumpLoadedClassList=*) printf 'Shared id: 0\\n%s id: 1\\n' "${option##*/}" > "${option#*=}" ;;
+                    -XX:SharedClassListFile=*) list=${option#*=} ;;
+                    -XX:SharedArchiveFile=*) [ -z "$list" ] || cp "$list" "${option#*=}" ;;
+                  esac
+                done
+                """));
+        }
+        var said = Deployment.run(
+                folder,
+                Map.of("JAVA_HOME", folder.toString(), "XDG_CACHE_HOME", cache.toString()),
+                List.of(
+                        "sh",
+                        Files.copy(RunningGateway.launcher(), bin.resolve("tallygate"), REPLACE_EXISTING)
+                                .toString(),
+                        command));
+        assertThat(said.exit()).as(said.text()).isZero();
+        return said.text();
+    }
+
+    private static List<String> archived(Path cache) throws IOException {
+        try (Stream<Path> archives = Files.find(cache, 3, (file, _) -> file.endsWith("classes.jsa"))) {
+            Optional<Path> archive = archives.findAny();
+            return archive.isPresent() ? Files.readAllLines(archive.get()) : List.of();
+        }
+    }
+
+    @Test
+    void archivesTheClassesOfEachCommandAfterItsFirstRun() throws IOException {
+        Path cache = folder.resolve("cache");
+
+        assertThat(runWithCache(cache, "routes")).doesNotContain("SharedArchiveFile");
+        await().untilAsserted(() -> assertThat(archived(cache)).containsExactly("Shared", "routes.list"));
+        assertThat(runWithCache(cache, "routes")).contains("SharedArchiveFile").doesNotContain("DumpLoadedClassList");
+        assertThat(runWithCache(cache, "status")).contains("SharedArchiveFile");
+        await().untilAsserted(
+                        () -> assertThat(archived(cache)).containsExactly("Shared", "routes.list", "status.list"));
+
+        assertThat(runWithCache(cache, "serve")).doesNotContain("Shared", "DumpLoadedClassList");
+        Path aot = Files.createDirectory(folder.resolve("lib"))
+                .resolve(gatewayJar().replace(".jar", ".aot"));
+        Files.createFile(aot);
+        assertThat(runWithCache(cache, "keys")).contains("AOTCache").doesNotContain("Shared", "DumpLoadedClassList");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cache, rwxrwxrwx", "cache, rwxrwx---", "cache/tallygate-classes, rwx---rwx"})
+    void keepsNoArchiveWhereOthersCanWrite(String open, String permissions) throws IOException {
+        Files.setPosixFilePermissions(
+                Files.createDirectories(folder.resolve(open)), PosixFilePermissions.fromString(permissions));
+
+        assertThat(runWithCache(folder.resolve("cache"), "routes"))
+                .contains("cli.Main routes")
+                .doesNotContain("Shared", "DumpLoaded");
+    }
+
+    @Test
+    void runsWithoutAFolderForArchives() throws IOException {
+        assertThat(runWithCache(folder.resolve("missing/cache"), "routes"))
+                .contains("cli.Main routes")
+                .doesNotContain("DumpLoaded", "mkdir");
+    }
+
+    @Test
+    void tellsItsVersionWithoutStartingJava() throws IOException {
+        assertThat(runWithCache(folder, "--version").strip())
+                .isEqualTo(gatewayJar().replace("-gateway-", " ").replace(".jar", ""));
     }
 
     private static Path shippedList(String version) {

@@ -36,7 +36,7 @@ sealed interface ReconcileApi {
 
     Response upload(String path, Path file) throws Unreachable, IOException;
 
-    /** Of the gateway that has the embedded database open. */
+    /** Of a running gateway. */
     record Remote(ApiAccess api) implements ReconcileApi {
         @Override
         public Response get(String path) throws Unreachable {

@@ -14,6 +14,8 @@ import tallygate.gateway.reconcile.statement.Period;
 /** Imports or previews statement files. */
 @Command(name = "import", mixinStandardHelpOptions = true)
 final class ReconcileImportCommand implements Callable<Integer> {
+    /** Larger files are read in this process, so that they take none of a running gateway's heap. */
+    private static final long SMALL_BYTES_MAX = 32L << 20;
 
     @Mixin
     private ReconcileMixin common;
@@ -44,7 +46,9 @@ final class ReconcileImportCommand implements Callable<Integer> {
                         .toList())
                 .orElse(List.of(selection.period()));
         var options = new StatementFiles.Options(sha1, dryRun, replace);
-        return common.run((_, _) -> false, api -> {
+        boolean areSmall =
+                files.stream().mapToLong(file -> file.toFile().length()).sum() <= SMALL_BYTES_MAX;
+        return common.run((_, _) -> false, areSmall, api -> {
             for (Optional<Period> period : periods) {
                 new StatementFiles(common, period, selection.account(), files, options).upload(api);
             }

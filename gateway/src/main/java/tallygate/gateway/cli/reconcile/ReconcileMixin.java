@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -32,6 +34,8 @@ import tallygate.gateway.runtime.StoreException;
 /** Options, database access and error reporting for the commands that open the database themselves. */
 public final class ReconcileMixin {
     private static final Duration POLL = Duration.ofMillis(250);
+    private static final Pattern DECISIVE_SETTING =
+            Pattern.compile("^(database\\.url |mode |endpoints|routes|statements)");
 
     @Option(names = "--config", paramLabel = "FILE")
     private Path config = ConfigFiles.standard();
@@ -41,6 +45,8 @@ public final class ReconcileMixin {
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
+
+    private boolean isEmbeddedInGateway;
 
     /** Works with an open database. */
     @FunctionalInterface
@@ -80,23 +86,55 @@ public final class ReconcileMixin {
     }
 
     /**
-     * Opens the database, or calls the running gateway that has it embedded.
+     * Calls the running gateway if it can do the work, and otherwise opens the database.
      *
      * @param callsApi selects the endpoints whose provider the work may call
      */
     int run(BiPredicate<GatewayConfig, EndpointConfig> callsApi, ApiWork work) throws InterruptedException {
-        return isHeldByAGateway()
-                ? call(work, new ReconcileApi.Remote(ApiAccess.of(config)))
-                : runOffline(callsApi, database -> call(work, ReconcileApi.Local.of(database)));
+        return run(callsApi, true, work);
+    }
+
+    /** @param prefersGateway false for work that should not burden a gateway, unless that has the database embedded */
+    int run(BiPredicate<GatewayConfig, EndpointConfig> callsApi, boolean prefersGateway, ApiWork work)
+            throws InterruptedException {
+        if (load(new Problems()) instanceof Loading.Loaded loaded) {
+            ApiAccess gateway = ApiAccess.of(config);
+            isEmbeddedInGateway = isEmbeddedInGateway(loaded.config());
+            if (isEmbeddedInGateway || (prefersGateway && hasSameSettings(gateway, loaded))) {
+                return call(work, new ReconcileApi.Remote(gateway));
+            }
+        }
+        return runOffline(callsApi, database -> call(work, ReconcileApi.Local.of(database)));
+    }
+
+    /** The file may have been edited since the gateway read it, or a variable may name another database. */
+    private static boolean hasSameSettings(ApiAccess gateway, Loading.Loaded loaded) {
+        List<String> own = loaded.effective().settings().stream()
+                .map(setting -> setting.path() + " = " + setting.shown())
+                .filter(DECISIVE_SETTING.asPredicate())
+                .toList();
+        try {
+            return gateway.get("/api/v1/settings")
+                    .body()
+                    .path("lines")
+                    .valueStream()
+                    .map(JsonNode::asText)
+                    .filter(DECISIVE_SETTING.asPredicate())
+                    .map(line -> line.substring(0, line.lastIndexOf("  (")))
+                    .toList()
+                    .equals(own);
+        } catch (ApiAccess.Unreachable _) {
+            return false;
+        }
     }
 
     private int call(ApiWork work, ReconcileApi api) throws InterruptedException {
         try {
             return work.call(api);
         } catch (RefusedException e) {
-            // Released exit codes: without a gateway, only a refused file is a data error.
+            // Released exit codes: unless a gateway has the database embedded, only a refused file is a data error.
             boolean isRefused = e.response.status() == 404
-                    || (api instanceof ReconcileApi.Local
+                    || (!isEmbeddedInGateway
                             && e.response.exit() == Exit.DATA
                             && !e.response.body().path("type").asText().endsWith("statement-refused"));
             return fail(isRefused ? Exit.REFUSED : e.response.exit(), e.response.text());
@@ -107,9 +145,11 @@ public final class ReconcileMixin {
         } catch (ApiAccess.Unreachable e) {
             return fail(
                     Exit.UNAVAILABLE,
-                    "a gateway has the embedded database of " + config
-                            + " open, and its management API is unreachable: " + e.getMessage()
-                            + ". Try again when it is up, or stop it first.");
+                    isEmbeddedInGateway
+                            ? "a gateway has the embedded database of " + config
+                                    + " open, and its management API is unreachable: " + e.getMessage()
+                                    + ". Try again when it is up, or stop it first."
+                            : e.getMessage());
         } finally {
             out().flush();
             err().flush();
@@ -121,13 +161,12 @@ public final class ReconcileMixin {
         return ConfigFiles.loadWithoutSecrets(config, unavailable);
     }
 
-    private boolean isHeldByAGateway() {
-        if (!(load(new Problems()) instanceof Loading.Loaded loaded)
-                || DatabaseSource.external(loaded.config()).isPresent()) {
+    private static boolean isEmbeddedInGateway(GatewayConfig config) {
+        if (DatabaseSource.external(config).isPresent()) {
             return false;
         }
         try {
-            DataDirLock.take(loaded.config().dataDir()).close();
+            DataDirLock.take(config.dataDir()).close();
             return false;
         } catch (EmbeddedException e) {
             return true;

@@ -24,6 +24,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tallygate.config.GatewayLocation;
 import tallygate.config.text.Decoding;
@@ -46,6 +49,8 @@ public final class ApiAccess {
 
     @Option(names = "--json")
     private boolean isJson;
+
+    private @Nullable GatewayLocation location;
 
     /** A client for the gateway on this machine that uses this configuration. */
     public static ApiAccess of(Path config) {
@@ -177,7 +182,10 @@ public final class ApiAccess {
     }
 
     private GatewayLocation locate() throws Unreachable {
-        return ConfigFiles.locate(config.orElseGet(ConfigFiles::standard));
+        if (location == null) {
+            location = ConfigFiles.locate(config.orElseGet(ConfigFiles::standard));
+        }
+        return location;
     }
 
     /** A command for the same gateway, ready to paste. */
@@ -225,7 +233,7 @@ public final class ApiAccess {
 
     private static Response exchange(HttpRequest.Builder builder, Exchange exchange) throws Unreachable {
         HttpRequest request = builder.version(HttpClient.Version.HTTP_1_1).build();
-        try (HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
+        try (HttpClient client = client(request.uri())) {
             return exchange.run(client, request);
         } catch (IOException e) {
             throw new Unreachable(noResponse(request.uri(), e));
@@ -233,5 +241,14 @@ public final class ApiAccess {
             Thread.currentThread().interrupt();
             throw new Unreachable("interrupted");
         }
+    }
+
+    /** Setting up TLS takes a sixth of a command's time, so a client for plain HTTP gets a context that can do nothing. */
+    private static HttpClient client(URI target) {
+        HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(TIMEOUT);
+        if (target.getScheme().equalsIgnoreCase("http")) {
+            client.sslContext(new SSLContext(null, null, "none") {}).sslParameters(new SSLParameters());
+        }
+        return client.build();
     }
 }
