@@ -149,7 +149,7 @@ public final class ReconcileMixin {
                             ? "a gateway has the embedded database of " + config
                                     + " open, and its management API is unreachable: " + e.getMessage()
                                     + ". Try again when it is up, or stop it first."
-                            : e.getMessage());
+                            : String.valueOf(e.getMessage()));
         } finally {
             out().flush();
             err().flush();

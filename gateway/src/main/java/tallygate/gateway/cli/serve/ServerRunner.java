@@ -114,7 +114,8 @@ final class ServerRunner {
             Compression.load();
             return serving.untilStopped();
         } catch (UnsatisfiedLinkError e) {
-            return Terminal.fail(err, Exit.UNAVAILABLE, message("serve.native-library", e.getMessage()));
+            return Terminal.fail(
+                    err, Exit.UNAVAILABLE, message("serve.native-library", String.valueOf(e.getMessage())));
         } catch (EmbeddedException | UncheckedIOException | IOException e) {
             return Terminal.fail(err, Exit.UNAVAILABLE, e.getMessage());
         } finally {

@@ -42,10 +42,12 @@ public final class MySqlPaymentList implements PaymentList {
     /** With more deliveries in a status than this, a scan of the entries finds their payments sooner. */
     private static final int RARE_DELIVERIES_MAX = 1_000;
 
-    private static final Map<String, String> STATUSES_OF_DELIVERY =
-            Map.of("failed", "{task.failed}", "pending", "{task.pending}, {task.processing}");
-    private static final String IN_STATUS =
-            "SELECT id FROM async_task FORCE INDEX (k_due) WHERE status IN (%s) LIMIT ?";
+    private static final Map<String, String> TASKS_OF_DELIVERY = Map.of(
+            "failed",
+            "SELECT id FROM async_task FORCE INDEX (k_due) WHERE status = {task.failed} LIMIT ?",
+            "pending",
+            "SELECT id FROM async_task FORCE INDEX (k_due) WHERE status IN ({task.pending}, {task.processing})"
+                    + " LIMIT ?");
 
     private static final Cursor START = new Cursor(Instant.parse("9999-01-01T00:00:00Z"), "");
 
@@ -107,12 +109,12 @@ public final class MySqlPaymentList implements PaymentList {
     /** An entry of each payment that may have the wanted delivery state. Empty if the tasks' index cannot tell. */
     private static Optional<List<Hit>> withRareDelivery(JdbcSession session, Filter filter, boolean isTest)
             throws SQLException {
-        Optional<String> statuses = filter.delivery().map(STATUSES_OF_DELIVERY::get);
-        if (statuses.isEmpty()) {
+        Optional<String> query = filter.delivery().map(TASKS_OF_DELIVERY::get);
+        if (query.isEmpty()) {
             return Optional.empty();
         }
-        List<TaskId> tasks = session.prepare(IN_STATUS.formatted(statuses.get()), RARE_DELIVERIES_MAX + 1)
-                .list(row -> new TaskId(row.getLong("id")));
+        List<TaskId> tasks =
+                session.prepare(query.get(), RARE_DELIVERIES_MAX + 1).list(row -> new TaskId(row.getLong("id")));
         if (tasks.size() > RARE_DELIVERIES_MAX) {
             return Optional.empty();
         }

@@ -40,22 +40,21 @@ public final class HourSums {
     private static final String KEY = "hour_number, is_test, account, currency, kind, delta_sign";
     private static final String FROM_ENTRIES = """
         SELECT TIMESTAMPDIFF(HOUR, '1970-01-01', occurred_at) AS hour_number, is_test, account, currency, kind,
-               SIGN(delta_minor) AS delta_sign, %1$sSUM(delta_minor) AS total, %1$sCOUNT(*) AS entries
+               SIGN(delta_minor) AS delta_sign, SUM(delta_minor) AS total, COUNT(*) AS entries
           FROM ledger_entry FORCE INDEX (PRIMARY)
          WHERE occurred_at >= ? AND occurred_at < ?
-         GROUP BY %2$s
-        """;
+         GROUP BY %s
+        """.formatted(KEY);
     private static final String DELETE = "DELETE FROM ledger_hour_sum WHERE hour_number = ?";
-    private static final String INSERT =
-            "INSERT INTO ledger_hour_sum (" + KEY + ", total, entries) " + FROM_ENTRIES.formatted("", KEY);
+    private static final String INSERT = "INSERT INTO ledger_hour_sum (" + KEY + ", total, entries) " + FROM_ENTRIES;
     private static final String DIFFERING = """
         SELECT DISTINCT hour_number
-          FROM (SELECT %1$s, total, entries FROM ledger_hour_sum WHERE hour_number >= ? AND hour_number < ?
+          FROM (SELECT %1$s, -total AS total, -entries AS entries FROM ledger_hour_sum WHERE hour_number >= ? AND hour_number < ?
                 UNION ALL %2$s) both_copies
          GROUP BY %1$s
         HAVING SUM(total) <> 0 OR SUM(entries) <> 0
          ORDER BY hour_number
-        """.formatted(KEY, FROM_ENTRIES.formatted("-", KEY));
+        """.formatted(KEY, FROM_ENTRIES);
     private static final String NEXT_WITH_CONTENT = """
         SELECT MIN(hour_number) AS hour_number
           FROM (SELECT MIN(hour_number) AS hour_number FROM ledger_hour_sum WHERE hour_number >= ?
