@@ -227,7 +227,7 @@ public final class ShopComparison {
                 .filter(movement::includes)
                 .flatMap(fact -> Stream.ofNullable(told.get(fact.eventId())))
                 .toList();
-        if (wasTypedAfterItsSequel(movement) || hasLeftTypedOrder(movement)) {
+        if (wasTypedAfterItsSequel(movement) || hasLeftTypedOrder(movement) || (isMoved && wasTyped(movement))) {
             return true;
         }
         boolean isOnlyByHand = events.contains(Told.HAS_BY_HAND) && !events.contains(Told.NEVER_GETS);
@@ -255,6 +255,17 @@ public final class ShopComparison {
                                         || report.reverses().isPresent())
                                 .isEmpty())
                 .anyMatch(member -> told.get(member.eventId()) == Told.HAS_BY_HAND);
+    }
+
+    /**
+     * A person types an event on the operator's order, and a webhook goes to the provider's. So a refund and its failure
+     * need not cancel out in the shop, although they add up to nothing.
+     */
+    private boolean wasTyped(ShopMovement movement) {
+        return members()
+                .filter(member -> member.decision() == DeliveryDecision.BY_HAND)
+                .flatMap(member -> payment.factOf(member.task().value()).stream())
+                .anyMatch(fact -> movement.includes(fact) && !fact.isAdjustment());
     }
 
     /** A shop keeps what was typed into it on that order, even if a later event names another. */
