@@ -173,6 +173,10 @@ class AnswerFlowTest {
 
         assertThat(received()).isEqualTo(Map.of("A", 2200L));
         assertThat(order("A")).doesNotContain("not by delivery");
+        assertThat(gateway.get("/api/v1/books/shop?from=" + day + "&through=" + day.plusDays(3))
+                        .json()
+                        .required("accepted"))
+                .isEmpty();
         assertThat(gateway.get("/api/v1/payments").json().path("items")).hasSize(1);
     }
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.gateway.mysql.RootSql;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.gateway.stepped.StubReceiver.Request;
 import tallygate.gateway.task.TaskId;
@@ -228,7 +229,7 @@ class CompressionFlowTest {
         assertThat(gateway.number("SELECT SUM(compression) FROM payment")).isOne();
         assertThat(gateway.ledger()).containsEntry("A", 4200L);
         assertThat(gateway.command("ledger", "verify").exit()).isZero();
-        gateway.execute("UPDATE payment SET state = LEFT(state, 60)");
+        RootSql.execute(gateway.database(), "UPDATE payment SET state = LEFT(state, 60)");
         var damaged = gateway.command("ledger", "verify");
         assertThat(damaged.exit()).as(damaged.err()).isOne();
         assertThat(damaged.out()).contains("pi_A");

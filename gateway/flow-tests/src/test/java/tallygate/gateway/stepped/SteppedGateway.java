@@ -38,6 +38,7 @@ import tallygate.gateway.admin.Management;
 import tallygate.gateway.cli.TestCommands;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.mysql.PaymentRecords;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 import tallygate.gateway.mysql.jdbc.ConnectionFactory;
@@ -423,8 +424,9 @@ public final class SteppedGateway implements StoredRows, AutoCloseable {
 
     @Override
     public List<String> column(String query) throws SQLException {
-        try (Statement statement = sql.createStatement();
-                ResultSet rows = statement.executeQuery(query)) {
+        try (Statement statement = sql.createStatement()) {
+            PaymentRecords.decompressFor(query, statement);
+            ResultSet rows = statement.executeQuery(query);
             List<String> values = new ArrayList<>();
             while (rows.next()) {
                 values.add(rows.getString(1));
@@ -460,6 +462,7 @@ public final class SteppedGateway implements StoredRows, AutoCloseable {
 
     public void execute(String statement) throws SQLException {
         try (Statement one = sql.createStatement()) {
+            PaymentRecords.decompressFor(statement, one);
             one.execute(statement);
         }
     }

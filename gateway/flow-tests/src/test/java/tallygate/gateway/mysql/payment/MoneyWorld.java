@@ -51,6 +51,7 @@ import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.mysql.GatewayStoreRig;
+import tallygate.gateway.mysql.PaymentRecords;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.operations.RetentionSql;
@@ -621,7 +622,7 @@ final class MoneyWorld {
                                 && !task.payment().batchId().isEmpty())
                         .isEmpty()) {
             try {
-                LedgerDifferences.forgetLogs(sql::execute);
+                LedgerDifferences.forgetLogs(this::execute);
             } catch (SQLException e) {
                 throw new IllegalStateException(e);
             }
@@ -1131,6 +1132,7 @@ final class MoneyWorld {
 
     private void execute(String statement) {
         try {
+            PaymentRecords.decompressFor(statement, sql);
             sql.execute(statement);
         } catch (SQLException e) {
             throw new IllegalStateException(statement, e);
@@ -1142,7 +1144,9 @@ final class MoneyWorld {
     }
 
     private List<String> column(String query) {
-        try (ResultSet row = sql.executeQuery(query)) {
+        try {
+            PaymentRecords.decompressFor(query, sql);
+            ResultSet row = sql.executeQuery(query);
             List<String> values = new ArrayList<>();
             while (row.next()) {
                 values.add(row.getString(1));

@@ -28,6 +28,7 @@ import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.hand.AdjustmentPlanner;
+import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.reconcile.Account;
@@ -100,9 +101,14 @@ public final class PeriodReports {
                 closing);
     }
 
-    /** What was accepted is no difference once the ledger has the missing money, or has voided the unlisted entry. */
+    /**
+     * What was accepted is no difference once the ledger has the missing money, or has voided the unlisted entry. An answer
+     * about a hand booking accepts none.
+     */
     private List<DiscrepancyRow> accepted(Account account, Period period) {
-        List<DiscrepancyRow> accepted = stores.reports().accepted(account.source(), period);
+        List<DiscrepancyRow> accepted = stores.reports().accepted(account.source(), period).stream()
+                .filter(row -> !row.finding().kind().equals(LedgerFindings.BOOKED_BY_HAND))
+                .toList();
         List<String> effects = accepted.stream()
                 .filter(row -> isMissing(row) || isUnlisted(row))
                 .map(row -> row.finding().reference())
