@@ -1,5 +1,10 @@
 """Fills a gateway's tables with a year of finished payments, by copying one that it has really processed."""
+import time
+
+import zstandard
 from pymysql.cursors import Cursor
+
+import stripe_bodies
 
 PAYMENTS_PER_STATEMENT = 50_000
 YEAR_SECONDS = 365 * 86400
@@ -9,23 +14,37 @@ TABLES = ('async_task', 'payment', 'ledger_entry')
 
 
 def age(sql: Cursor, schema: str, payment_id: str, tasks: int) -> None:
-    """The schema must hold that payment only. The copies have random ids, and their payloads have expired."""
+    """The schema must hold that payment only. The copies have ids of the same shape, and their payloads have expired."""
     sql.execute(f'USE {schema}')
     sql.execute('SELECT id FROM async_task')
     ids = ', '.join(str(row[0]) for row in sql.fetchall())
     per_payment = ids.count(',') + 1
     payments = tasks // per_payment
+    # SQL can only replace the ids in an uncompressed record.
+    sql.execute('SELECT * FROM payment')
+    for row in [dict(zip([column[0] for column in sql.description], row)) for row in sql.fetchall()]:
+        if row.get('compression'):
+            sql.execute('UPDATE payment SET state = %s, compression = 0 WHERE id = %s', (zstandard.decompress(row['state']), row['id']))
+    age_seconds = f'(3600 + ({payments} - CAST(seq AS SIGNED)) * {YEAR_SECONDS} DIV {payments})'
+    now = int(time.time())
+
+    def new_id(seed: str) -> str:
+        if stripe_bodies.ACCOUNT not in payment_id:
+            return f'LEFT(MD5({seed}), 24)'
+        second = f'({now} - {age_seconds} - {stripe_bodies.ID_EPOCH})'
+        digits = [f"SUBSTRING('{stripe_bodies.DIGITS}', {second} DIV {62 ** power} MOD 62 + 1, 1)" for power in (4, 3, 2, 1, 0)]
+        return f"CONCAT('3', {', '.join(digits)}, '{stripe_bodies.ACCOUNT}', LEFT(MD5({seed}), 8))"
 
     def copied(column: str, kind: str) -> str:
         if column in ('id', 'effect_of', 'task_id'):
             return f'IF({column} IS NULL, NULL, seq * {per_payment} + FIELD({column}, {ids}))'
         if column == 'event_id':
-            return "CONCAT('evt_', LEFT(MD5(CONCAT(seq, event_id)), 24))"
+            return f"CONCAT('evt_', {new_id('CONCAT(seq, event_id)')})"
         if column in EXPIRED:
             return 'NULL'
         if kind == 'datetime':
-            return f'{column} - INTERVAL 3600 + ({payments} - CAST(seq AS SIGNED)) * {YEAR_SECONDS} DIV {payments} SECOND'
-        return f"REPLACE({column}, '{payment_id}', LEFT(MD5(seq), 24))" if kind in TEXT_TYPES else column
+            return f'{column} - INTERVAL {age_seconds} SECOND'
+        return f"REPLACE({column}, '{payment_id}', {new_id('seq')})" if kind in TEXT_TYPES else column
 
     for table in TABLES:
         sql.execute("SELECT column_name, data_type FROM information_schema.columns WHERE table_schema = %s AND table_name = %s"

@@ -57,7 +57,7 @@ def paid(servers: Servers, options: argparse.Namespace) -> None:
         carts.copy(servers, gateway, range(copied + 1, last + 1))
         copied = last
         for number in range(gateway.amount_sent + 2, last + 1):
-            yield webhooks.Lifecycle(webhooks.stripe(webhooks.Payment(carts.payment_id(number), carts.PRICE, 0, options.size or 1024)), 1)
+            yield webhooks.Lifecycle(webhooks.stripe(webhooks.Payment(carts.payment_id(number), carts.PRICE, 0, options.size or 0)), 1)
 
     guarantees.refuses_wrong_signature(gateway)
     sagas.compare(servers, [gateway], payments, options)

@@ -12,7 +12,7 @@ REPEATS = 100
 
 
 def refuses_wrong_signature(service: Service) -> None:
-    body = webhooks.stripe(webhooks.Payment('forged', 1000, 0, 1024))[0].partition('\r\n\r\n')[2]
+    body = webhooks.stripe(webhooks.Payment('forged', 1000, 0, 0))[0].partition('\r\n\r\n')[2]
     headers = {'Content-Type': 'application/json', 'Stripe-Signature': f't={int(time.time())},v1={"0" * 64}'}
     try:
         urlopen(Request(f'http://127.0.0.1:{service.port}/callbacks/shop', body.encode(), headers)).close()

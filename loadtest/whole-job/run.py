@@ -11,7 +11,6 @@ import tempfile
 from contextlib import ExitStack, chdir
 from functools import partial
 from pathlib import Path
-from secrets import token_hex
 
 import aging
 import brokers
@@ -43,7 +42,7 @@ def aged_gateway(servers: Servers, scenario: webhooks.Scenario, options: argpars
         servers.empty_schema('aged')
     gateway = servers.gateway('aged', scenario.endpoint, servers.default_route('aged'))
     if not is_aged:
-        payment = webhooks.Payment(token_hex(12), 2500, 0, scenario.size)
+        payment = webhooks.Payment(scenario.new_id(), 2500, 0, scenario.size)
         measure(servers, gateway, 'model', write_requests([webhooks.Lifecycle(scenario.events(payment), payment.amount)], 1), 5)
         gateway.stop(signal.SIGTERM)
         aging.age(servers.sql, 'aged', payment.id, options.aged_tasks)
@@ -181,7 +180,7 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument('--warm-up', type=int, default=2, help='a service is warm after so many rounds in a row without a gain; 0 skips the warm-up')
     parser.add_argument('--refunds', type=float, default=0.1, help='share of payments with a partial refund')
     parser.add_argument('--duplicates', type=float, default=0.02, help='share of events sent twice')
-    parser.add_argument('--size', type=int, help='bytes per Stripe event: 2500 for Checkout, otherwise 1024')
+    parser.add_argument('--size', type=int, help='pads each Stripe event to this many bytes; they have 1,900 to 3,600')
     parser.add_argument('--requests', type=int, default=150_000, help='most requests signed for a round, which ends when they run out')
     parser.add_argument('--aged-tasks', type=int, default=5_000_000, help='size of the aged database')
     parser.add_argument('--cold-indexes', action='store_true', help='start the aged database with an empty buffer pool')

@@ -1,4 +1,4 @@
-"""Payments as signed HTTP requests in the providers' formats. Ids are random, as real ones are, which is the costly case for an index."""
+"""Payments as signed HTTP requests in the providers' formats. Ids begin with their time, except Adyen's and those of Checkout Sessions."""
 import base64
 import hmac
 import json
@@ -12,6 +12,8 @@ from urllib.parse import urlencode
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import padding, rsa
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
+
+import stripe_bodies
 
 STRIPE_SECRET = 'whsec_' + token_hex(16)
 ADYEN_KEY = token_hex(32)
@@ -27,7 +29,7 @@ class Payment(NamedTuple):
     id: str
     amount: int
     refund: int  # 0 for none
-    size: int  # bytes per Stripe event
+    size: int  # bytes to which a Stripe event is padded; 0 for none
 
 
 class Lifecycle(NamedTuple):
@@ -45,9 +47,7 @@ def rsa_signature(text: str) -> str:
 
 def stripe_event(payment: Payment, kind: str, **fields: object) -> str:
     now = int(time.time())
-    body = json.dumps({'id': 'evt_' + token_hex(12), 'object': 'event', 'type': kind, 'created': now, 'livemode': True, 'data': {
-        'object': {'object': kind.rpartition('.')[0], 'currency': 'usd', 'status': 'succeeded', 'metadata': {}, **fields, 'description': '@'}}})
-    body = body.replace('@', 'x' * (payment.size - len(body) + 1))
+    body = stripe_bodies.event(kind, payment.size, fields)
     signature = hmac.digest(STRIPE_SECRET.encode(), f'{now}.{body}'.encode(), 'sha256').hex()
     return post(f'Stripe-Signature: t={now},v1={signature}\r\n', body)
 
@@ -71,8 +71,8 @@ def stripe_checkout(payment: Payment) -> list[str]:
     return [
         stripe_event(payment, 'payment_intent.succeeded', id=intent, amount=amount, amount_received=amount, latest_charge=charge),
         stripe_event(payment, 'charge.succeeded', id=charge, amount=amount, amount_captured=amount, captured=True, payment_intent=intent),
-        stripe_event(payment, 'checkout.session.completed', id='cs_' + payment.id, amount_total=amount, mode='payment', status='complete',
-                     payment_status='paid', payment_intent=intent, client_reference_id='o' + payment.id),
+        stripe_event(payment, 'checkout.session.completed', id='cs_live_' + token_hex(29), amount_total=amount, mode='payment',
+                     status='complete', payment_status='paid', payment_intent=intent, client_reference_id='o' + payment.id),
         *stripe_refunds(payment)]
 
 
@@ -133,13 +133,14 @@ def alipay(payment: Payment) -> list[str]:
 class Scenario(NamedTuple):
     endpoint: dict[str, object]
     events: Callable[[Payment], list[str]]
-    size: int = 1024
+    new_id: Callable[[], str] = stripe_bodies.new_id
+    size: int = 0
 
 
 SCENARIOS = {
     'stripe': Scenario(STRIPE_ENDPOINT, stripe),
-    'stripe-checkout': Scenario(STRIPE_ENDPOINT, stripe_checkout, 2500),
-    'adyen': Scenario({'provider': 'adyen', 'secrets': [ADYEN_KEY]}, adyen),
+    'stripe-checkout': Scenario(STRIPE_ENDPOINT, stripe_checkout),
+    'adyen': Scenario({'provider': 'adyen', 'secrets': [ADYEN_KEY]}, adyen, lambda: token_hex(12)),
     'wechatpay-v3': Scenario({'provider': 'wechatpay-v3', 'api-v3-key': WECHAT_API_KEY, 'public-keys': {WECHAT_KEY_ID: PUBLIC_KEY}}, wechat_pay),
     'alipay': Scenario({'provider': 'alipay', 'public-key': PUBLIC_KEY}, alipay)}
 
@@ -148,7 +149,7 @@ def lifecycles(scenario: Scenario, refunds: float, duplicates: float) -> Iterato
     """Each payment's requests are in random order. The arguments are the shares of payments refunded in part and of events sent twice."""
     while True:
         amount = random.randrange(500, 20_000)
-        payment = Payment(token_hex(12), amount, amount // 4 if random.random() < refunds else 0, scenario.size)
+        payment = Payment(scenario.new_id(), amount, amount // 4 if random.random() < refunds else 0, scenario.size)
         requests = scenario.events(payment)
         requests += [request for request in requests if random.random() < duplicates]
         random.shuffle(requests)

@@ -36,6 +36,10 @@ public final class ShopReason {
         });
     }
 
+    public static boolean isEncryptedIn(Sentence error) {
+        return !error.mapParts(NUMBER, _ -> Sentence.EMPTY).equals(error);
+    }
+
     /** @param find gives the words of a number */
     public static Sentence restoreWords(Sentence error, LongFunction<Optional<String>> find) {
         return error.mapParts(NUMBER, part -> {

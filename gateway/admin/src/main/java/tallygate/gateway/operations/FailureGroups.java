@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import tallygate.callback.Sentence;
+import tallygate.callback.ShopReason;
 import tallygate.gateway.identity.Secrets;
 import tallygate.gateway.task.TaskId;
 
@@ -89,14 +90,15 @@ public final class FailureGroups {
             last = task.changedAt().isAfter(last) ? task.changedAt() : last;
         }
         ids.sort(Comparator.comparingLong(TaskId::value));
-        return new Cause(
-                kind.key(),
-                kind.route(),
-                tasks.getFirst().error().mapTexts(FailureGroups::normalize),
-                ids,
-                money,
-                testMoney,
-                first,
-                last);
+        return new Cause(kind.key(), kind.route(), message(tasks), ids, money, testMoney, first, last);
+    }
+
+    /** An encrypted reason that all tasks share keeps its number, by which a page finds the words. */
+    private static Sentence message(List<OperationsStore.Failure> tasks) {
+        Sentence first = tasks.getFirst().error();
+        return ShopReason.isEncryptedIn(first)
+                        && tasks.stream().allMatch(task -> task.error().equals(first))
+                ? first
+                : first.mapTexts(FailureGroups::normalize);
     }
 }

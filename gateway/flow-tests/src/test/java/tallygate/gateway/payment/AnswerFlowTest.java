@@ -585,7 +585,7 @@ class AnswerFlowTest {
         gateway.advance(ofMinutes(3));
         console.signIn();
 
-        for (String page : List.of("/", "/alerts")) {
+        for (String page : List.of("/", "/alerts", "/tasks?status=failed")) {
             assertThat(Console.text(console.get(page).body()))
                     .as(page)
                     .contains("order is locked")

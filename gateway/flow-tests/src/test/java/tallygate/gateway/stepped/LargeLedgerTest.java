@@ -251,6 +251,35 @@ class LargeLedgerTest {
     }
 
     @Test
+    void aSearchOfManyQuietDaysReadsOneRowForEachAndFindsEveryMatch() throws Exception {
+        int hours = 1_500;
+        gateway.execute("""
+            INSERT INTO ledger_entry (occurred_at, effect_key, account, provider, kind, delta_minor, currency, order_id, payment_id,
+                                      task_id, is_test, is_unverified, entered_at)
+            SELECT UTC_TIMESTAMP() - INTERVAL 100 + seq HOUR, CONCAT('shop:paid:q_', seq), 'shop', 'stripe', 'paid', 7, 'GBP',
+                   CONCAT(IF(seq %% 30 = 0, 'Seldom-', 'Quiet-'), CHAR(97 + seq %% 26)), CONCAT('q_', seq), 0, 0, 0, UTC_TIMESTAMP()
+              FROM %s s
+            """.formatted(Numbers.of(1, hours)));
+        try {
+            new MySqlLedgerStore(connection).checkSums(Period.ALWAYS);
+            assertThat(all("seldom", 7)).hasSize(hours / 30);
+            summarise();
+
+            assertThat(all("seldom", 7)).hasSize(hours / 30);
+            assertThat(all("seldom", 100)).hasSize(hours / 30);
+            long before = rowsRead();
+            assertThat(all("nowhere", 50)).isEmpty();
+            assertThat(rowsRead() - before).isLessThan(hours / 4);
+        } finally {
+            gateway.execute("DELETE FROM ledger_entry WHERE currency = 'GBP'");
+            for (String table : List.of("ledger_hour", "ledger_hour_sum")) {
+                gateway.execute("DELETE FROM " + table + " WHERE hour_number < "
+                        + (gateway.now().getEpochSecond() / 3600 - 100));
+            }
+        }
+    }
+
+    @Test
     void pagesListEveryMatchOnce() throws Exception {
         assertThat(all("77", 37))
                 .containsExactlyInAnyOrderElementsOf(gateway.column(

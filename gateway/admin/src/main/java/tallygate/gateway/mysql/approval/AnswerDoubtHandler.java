@@ -11,6 +11,7 @@ import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.discrepancy.MySqlDiscrepancyStore;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.payment.Corrections;
 import tallygate.gateway.mysql.response.FormRows;
 import tallygate.gateway.mysql.task.OperatorUpdates;
@@ -97,7 +98,13 @@ final class AnswerDoubtHandler extends ActionHandler<AnswerDoubt> {
             after += " resent=" + resend(session, report, approved) + " of " + report.count();
         }
         if (verdict == Verdict.SUCCESS || !rows.openDiscrepancy(form)) {
-            MySqlDiscrepancyStore.resolve(session, approved.objectId(), approved.reason(), approved.by());
+            // The discrepancy names the approver, whose reason this is not.
+            String author = approved.requestedBy().equals(approved.by().name()) ? "" : approved.requestedBy() + ": ";
+            MySqlDiscrepancyStore.resolve(
+                    session,
+                    approved.objectId(),
+                    TextColumns.truncate(author + approved.reason(), 1000),
+                    approved.by());
         }
         if (answer == Answer.FIRST_FAILURE) {
             StoredForm first = report.first().orElseThrow();

@@ -83,7 +83,7 @@ final class EntryScan {
 
     private List<Long> candidates(long before, int wanted) throws SQLException {
         return kinds.equals(SignedKind.ALL)
-                ? new HourSummaries(session).candidates(text, isTest, before, wanted)
+                ? new SummarySearch(session, text, isTest).hours(before, wanted)
                 : new HourSums(session).hoursWith(kinds, isTest, before, wanted);
     }
 

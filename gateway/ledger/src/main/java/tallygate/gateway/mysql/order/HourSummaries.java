@@ -1,5 +1,6 @@
 package tallygate.gateway.mysql.order;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -21,7 +22,7 @@ import tallygate.gateway.mysql.task.LongIds;
 /**
  * Table {@code ledger_hour}. No index serves a part of an order number, and one on amounts would cost every booking a
  * write. So the orders and amounts of each past hour are copied into one row, which a search reads many times faster
- * than the entries.
+ * than the entries. Table {@code ledger_day} joins the rows of a quiet day in the same way.
  */
 final class HourSummaries {
     private static final int HOURS_PER_STEP = 24;
@@ -30,6 +31,9 @@ final class HourSummaries {
     private static final int ENTRIES_MAX = 200_000;
 
     private static final int BYTES_MAX = 8 << 20;
+
+    /** The hours of a larger day are so large that reading them one by one costs no more. */
+    private static final int DAY_BYTES_MAX = 60_000;
 
     private static final String COVER =
             "UPDATE retention_mark SET last_id = ? WHERE name = 'ledger-hours' AND last_id = ?";
@@ -77,33 +81,20 @@ final class HourSummaries {
          WHERE hour_number = ? AND changes = ?
         """;
 
-    /** With a constant pattern, LIKE uses the Boyer-Moore algorithm. */
-    private static final String CANDIDATES = """
-        SELECT hour_number FROM ledger_hour FORCE INDEX (PRIMARY)
-         WHERE hour_number < ?
-           AND (orders IS NULL OR IF(?, has_test, has_live) AND (? AND amounts LIKE ? OR orders LIKE ?))
-         ORDER BY hour_number DESC
-         LIMIT ?
+    private static final String LOCK_DAY =
+            "INSERT INTO ledger_day (day_number) VALUES (?) ON DUPLICATE KEY UPDATE day_number = day_number";
+    private static final String HOURS_OF_DAY = """
+        SELECT IF(LENGTH(orders) + LENGTH(amounts) <= ?, orders, NULL) AS orders, LEFT(amounts, ?) AS amounts, has_live, has_test
+          FROM ledger_hour
+         WHERE hour_number >= ? AND hour_number < ? AND is_summed
         """;
+    private static final String SAVE_DAY =
+            "UPDATE ledger_day SET orders = ?, amounts = ?, has_live = ?, has_test = ? WHERE day_number = ?";
 
     private final JdbcSession session;
 
     HourSummaries(JdbcSession session) {
         this.session = session;
-    }
-
-    /** The hours before this one that may hold a match, newest first. */
-    List<Long> candidates(SearchText text, boolean isTest, long before, int limit) throws SQLException {
-        return session.prepare(CANDIDATES, before, isTest, text.amount().isPresent())
-                .addBlob(containing("\n" + text.amount().orElse("") + "\n"))
-                .addBlob(containing(text.orderPart()))
-                .add(limit)
-                .list(row -> row.getLong("hour_number"));
-    }
-
-    /** A character that LIKE treats specially becomes its wildcard, which only adds candidates. */
-    private static byte[] containing(String part) {
-        return ("%" + part.replaceAll("[%\\\\]", "_") + "%").getBytes(StandardCharsets.UTF_8);
     }
 
     /**
@@ -145,6 +136,8 @@ final class HourSummaries {
 
     /** Saves nothing if an entry was added meanwhile; the hour then stays due. */
     private boolean summarise(long hour, long changes) throws SQLException {
+        long day = Math.floorDiv(hour, 24);
+        session.update(LOCK_DAY, day);
         var terms = new Terms();
         Instant start = LedgerHours.startOf(hour);
         session.prepare(ENTRIES, start, LedgerHours.startOf(hour + 1), ENTRIES_MAX + 1)
@@ -160,8 +153,32 @@ final class HourSummaries {
                 == 1;
         if (isSaved) {
             new HourSums(session).replace(hour);
+            summariseDay(day);
         }
         return isSaved;
+    }
+
+    private void summariseDay(long day) throws SQLException {
+        record Hour(byte[] orders, byte[] amounts, boolean hasLive, boolean hasTest) {}
+        List<Hour> hours = session.prepare(HOURS_OF_DAY, DAY_BYTES_MAX, DAY_BYTES_MAX, day * 24, day * 24 + 24)
+                .list(row -> new Hour(
+                        row.bytes("orders"),
+                        row.bytes("amounts"),
+                        row.getBoolean("has_live"),
+                        row.getBoolean("has_test")));
+        var orders = new ByteArrayOutputStream();
+        var amounts = new ByteArrayOutputStream();
+        for (Hour hour : hours) {
+            orders.writeBytes(hour.orders());
+            amounts.writeBytes(hour.amounts());
+        }
+        boolean fits = orders.size() + amounts.size() <= DAY_BYTES_MAX
+                && hours.stream().allMatch(hour -> hour.orders().length > 0);
+        session.prepare(SAVE_DAY)
+                .addBlob(fits ? orders.toByteArray() : null)
+                .addBlob(fits ? amounts.toByteArray() : null)
+                .addAll(hours.stream().anyMatch(Hour::hasLive), hours.stream().anyMatch(Hour::hasTest), day)
+                .update();
     }
 
     private static byte[] lines(Set<String> terms) {
