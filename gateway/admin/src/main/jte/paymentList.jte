@@ -30,7 +30,7 @@
 <label><span>${context.text("order.environment")}</span><select name="test"><option value="false">${context.text("ledger.live")}</option><option value="true" selected="${isTest}">${context.text("ledger.test")}</option></select></label>
 <button class="main">${context.text("common.apply")}</button>
 </form>
-@if(found.lines().isEmpty())<div class="void"><h2>${context.text(found.next().isPresent() ? "tasks.no-matches-so-far" : text.isEmpty() && !isFiltered ? "payments.empty" : "payments.no-match")}</h2><p>${context.text(text.isEmpty() ? "payments.empty-hint" : "payments.no-match-hint")}</p>@if(!text.isEmpty() && !text.contains("@"))<p><a href="/tasks?q=${LocalUrls.encode(text)}">${context.text("payments.search-deliveries")}</a></p>@endif
+@if(found.lines().isEmpty())<div class="void"><h2>${context.text(found.next().isPresent() ? "tasks.no-matches-so-far" : text.isEmpty() && !isFiltered ? "payments.empty" : "payments.no-match")}</h2>@if(!text.isEmpty() || !isFiltered)<p>${context.text(text.isEmpty() ? "payments.empty-hint" : "payments.no-match-hint")}</p>@endif@if(!text.isEmpty() && !text.contains("@"))<p><a href="/tasks?q=${LocalUrls.encode(text)}">${context.text("payments.search-deliveries")}</a></p>@endif
 @template.askProvider(context, text, askable)</div>
 @else
 @if(found.lines().stream().noneMatch(line -> line.order().equals(text)))@template.askProvider(context, text, askable)@endif

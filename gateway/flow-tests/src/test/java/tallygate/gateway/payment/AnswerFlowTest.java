@@ -558,6 +558,45 @@ class AnswerFlowTest {
     }
 
     @Test
+    void aMissingRefundIsNoLongerCalledUnbookedOnceItIsBookedByHandThoughTheShopRefusesIt() throws Exception {
+        start("");
+        reconcile("A -3.00 re_1");
+        gateway.receiver().respond("/orders", 422);
+
+        gateway.command(
+                "ledger adjust --endpoint shop --currency EUR --kind refunded --order A --at %s --amount 3 --reference re_1 --exceeds-payment --reason typed"
+                        .formatted(day)
+                        .split(" "));
+        gateway.advance(ofMinutes(4));
+
+        assertThat(open()).containsOnly("task-failed");
+    }
+
+    @Test
+    void theUndoOfAVoidReopensWhatTheVoidHadClosed() throws Exception {
+        start("");
+        adjust("A", "--amount 9.99 --reference pi_A");
+        gateway.skip(Duration.ofDays(25));
+        for (LocalDate first = day, last = day.plusDays(12); !first.isAfter(last); first = first.plusDays(1)) {
+            gateway.post("/api/v1/statements/shop/" + first, HEADER);
+            gateway.post("/api/v1/statements/shop/" + first + "/run", "{}");
+            gateway.runUntilIdle();
+        }
+        assertThat(open()).containsExactly("bank-miss");
+        String task = gateway.column("SELECT id FROM async_task").getFirst();
+        gateway.command("ledger", "void", task, "--reason", "in no statement");
+        gateway.advance(ofMinutes(4));
+        assertThat(open()).isEmpty();
+
+        assertThat(gateway.command("ledger", "adjust", "--undo-void", task, "--reason", "it was paid")
+                        .err())
+                .isEmpty();
+        gateway.advance(ofMinutes(4));
+
+        assertThat(open()).containsExactly("bank-miss");
+    }
+
+    @Test
     void anAnswerIsTakenBackWhileItHoldsTheWebhook() throws Exception {
         start("");
         reconcile("A 45.00");

@@ -169,7 +169,7 @@ class PaymentLogFlowTest {
         shop.refund("A", "re_1", 700);
 
         assertThat(gateway.get("/order?orderId=B").body())
-                .contains("Withdrawn, because its payment was voided or moved.")
+                .contains("Withdrawn, because its money was voided or moved to another order.")
                 .doesNotContain("by an operator.");
     }
 

@@ -117,6 +117,9 @@ public interface ReportStore {
     /** The days with an open discrepancy whose movement or order has changed since a run last found it. */
     List<ChangedDay> changedDays();
 
+    /** The reconciled days that may have got an entry since their last run; {@link #isBookedSince} knows for certain. */
+    List<ChangedDay> daysNearLateEntries();
+
     /**
      * Withdraws an approval that could not be carried out, and says why in the discrepancy's note and the audit log.
      * Does nothing if the discrepancy has changed since it was read.

@@ -286,6 +286,7 @@ public final class DiscrepancyPages {
             return list.note(text.get("deliver.approved"), "wait");
         }
         boolean isDeliverable = finding.delivery() == DiscrepancyFinding.Delivery.AVAILABLE
+                && !moves.isInLedger(discrepancy)
                 && approvals.accepts(BooksApi.deliveryOf(discrepancy));
         Optional<Approval> requested =
                 isDeliverable ? approvals.findOpen(BooksApi.deliveryOf(discrepancy)) : Optional.empty();

@@ -529,7 +529,9 @@ class MonthEndTest extends ReconcileRig {
 
         assertThat(report(STRIPE).days().get(3).reasons())
                 .map(Sentence::english)
-                .containsExactly("The ledger has changed since the day was reconciled. Reconcile it again.");
+                .containsExactly(
+                        "The ledger has changed since the day was reconciled. It is usually reconciled again within"
+                                + " minutes, or you can do so now.");
         assertThat(closeMonth().isComplete()).isFalse();
         assertThat(discrepancies()).containsExactly("callback-missing paid:pi_3");
         assertThat(rig().number("SELECT MAX(delivery) FROM discrepancy"))

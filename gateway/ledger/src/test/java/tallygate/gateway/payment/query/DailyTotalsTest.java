@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Proxy;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.callback.EffectKind;
@@ -16,10 +17,17 @@ import tallygate.gateway.ledger.Money;
 class DailyTotalsTest {
     /** Sums any period of a ledger that collects one cent every minute. */
     private static final LedgerStore CENT_PER_MINUTE = (LedgerStore) Proxy.newProxyInstance(
-            LedgerStore.class.getClassLoader(), new Class<?>[] {LedgerStore.class}, (_, _, period) -> {
-                long minutes = Duration.between((Instant) period[0], (Instant) period[1])
-                        .toMinutes();
-                return List.of(new LedgerStore.Sum("shop", EffectKind.PAID, new Money(minutes, "EUR"), minutes));
+            LedgerStore.class.getClassLoader(), new Class<?>[] {LedgerStore.class}, (_, _, arguments) -> {
+                Map<Period, List<LedgerStore.Sum>> sums = new LinkedHashMap<>();
+                for (Object day : (List<?>) arguments[0]) {
+                    var period = (Period) day;
+                    long minutes =
+                            Duration.between(period.from(), period.until()).toMinutes();
+                    sums.put(
+                            period,
+                            List.of(new LedgerStore.Sum("shop", EffectKind.PAID, new Money(minutes, "EUR"), minutes)));
+                }
+                return sums;
             });
 
     @ParameterizedTest

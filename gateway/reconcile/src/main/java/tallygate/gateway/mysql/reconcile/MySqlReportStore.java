@@ -129,6 +129,20 @@ public final class MySqlReportStore implements ReportStore {
             HAVING last_change IS NOT NULL
             """.formatted("(t.status IN ({task.success}, {task.compensated}) OR t.attempts = 0)");
 
+    /** A day may lie 14 hours either side of UTC. */
+    private static final String WITH_LATE_ENTRIES = """
+        SELECT c.source, c.bill_day, MAX(h.last_entered_at) AS last_change,
+               EXISTS (SELECT 1 FROM discrepancy d FORCE INDEX (k_day)
+                        WHERE d.source = c.source AND d.bill_day = c.bill_day AND d.status <> {discrepancy.resolved}) AS lacks_money
+          FROM (SELECT hour_number, last_entered_at FROM ledger_hour FORCE INDEX (k_entered)
+                 WHERE last_entered_at > UTC_TIMESTAMP(3) - INTERVAL 1 DAY) h
+          JOIN (SELECT source, bill_day, MAX(confirmed_at) AS confirmed_at FROM completeness_certificate
+                 WHERE bill_day > UTC_DATE() - INTERVAL 100 DAY
+                 GROUP BY source, bill_day) c
+            ON h.hour_number - DATEDIFF(c.bill_day, '1970-01-01') * 24 BETWEEN -14 AND 38 AND h.last_entered_at > c.confirmed_at
+         GROUP BY c.source, c.bill_day
+        """;
+
     private static final String IS_OPEN = "d.status <> {discrepancy.resolved}";
     private static final String HOLDS_DAY = Stream.of(DiscrepancyKind.values())
             .filter(kind -> !kind.holdsDay())
@@ -470,14 +484,17 @@ public final class MySqlReportStore implements ReportStore {
 
     @Override
     public List<ChangedDay> changedDays() {
-        return transactor.list(
-                "find changed days",
-                row -> new ChangedDay(
-                        row.text("source"),
-                        LocalDate.parse(row.getString("bill_day")),
-                        row.instant("last_change"),
-                        row.getBoolean("lacks_money")),
-                CHANGED_DAYS);
+        return transactor.list("changed days", MySqlReportStore::changedDay, CHANGED_DAYS);
+    }
+
+    @Override
+    public List<ChangedDay> daysNearLateEntries() {
+        return transactor.list("days with late entries", MySqlReportStore::changedDay, WITH_LATE_ENTRIES);
+    }
+
+    private static ChangedDay changedDay(Row row) throws SQLException {
+        return new ChangedDay(
+                row.text("source"), row.date("bill_day"), row.instant("last_change"), row.getBoolean("lacks_money"));
     }
 
     @Override

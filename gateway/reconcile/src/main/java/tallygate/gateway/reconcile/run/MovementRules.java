@@ -50,7 +50,7 @@ public final class MovementRules {
         return text.equals(part) || text.arguments().stream().anyMatch(argument -> hasPart(argument, part));
     }
 
-    /** Another amount, or an adjustment, is for the next reconciliation to judge. What a query has found, such as a missing refund, is for the next query. */
+    /** Another amount, or an adjustment on another order, is for the next reconciliation to judge. What a query has found, such as a missing refund, is for the next query. */
     private Verdict missing(DiscrepancyRow open) {
         DiscrepancyFinding finding = open.finding();
         if (!finding.statement().startsWith(Findings.OF_STATEMENT)
@@ -61,7 +61,9 @@ public final class MovementRules {
         return Verdict.goneIf(
                 booked(finding)
                         .filter(local -> !local.isVoided()
-                                && local.evidence() == LocalPayment.Evidence.EVENT
+                                && (local.evidence() == LocalPayment.Evidence.EVENT
+                                        || (local.evidence().isAdjustment()
+                                                && local.bizId().equals(finding.bizId())))
                                 && local.amountMinor().equals(finding.theirsMinor())
                                 && local.currency().equals(finding.currency()))
                         .isPresent(),

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.CompletenessCertificate;
 import tallygate.gateway.reconcile.DayTotals;
@@ -24,7 +25,7 @@ import tallygate.gateway.runtime.NextRun;
 
 /**
  * Reconciles an incomplete day again once the deliveries or late webhooks that it waited for are done, or the order of
- * one of its discrepancies has changed.
+ * one of its discrepancies has changed. Reconciles any day again whose ledger has changed, such as by a void.
  */
 public final class WaitingDaysJob {
     public static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -79,16 +80,28 @@ public final class WaitingDaysJob {
 
     private void reconcileChangedDays() throws InterruptedException {
         List<ReportStore.ChangedDay> changed = stores.reports().changedDays();
-        reconciled.retainAll(changed);
-        for (ReportStore.ChangedDay day : changed) {
+        List<ReportStore.ChangedDay> all = Stream.concat(
+                        changed.stream(), stores.reports().daysNearLateEntries().stream())
+                .toList();
+        reconciled.retainAll(all);
+        for (ReportStore.ChangedDay day : all) {
             Optional<Account> account = accounts.apply(day.source());
             if (reconciled.add(day)
                     && account.isPresent()
+                    && (changed.contains(day) || isBookedSinceRun(account.get(), day.day()))
                     && !stores.statements().files(day.source(), day.day()).isEmpty()
                     && !(day.lacksMoney() && hasRecovered(day))) {
                 reconciliation.run(account.get(), day.day(), false);
             }
         }
+    }
+
+    private boolean isBookedSinceRun(Account account, LocalDate day) {
+        return stores.reports().certificates(account.source(), Period.of(day)).stream()
+                .map(StoredCertificate::confirmedAt)
+                .max(Instant::compareTo)
+                .filter(run -> stores.reports().isBookedSince(account.source(), account.day(day), run))
+                .isPresent();
     }
 
     /** The last run may have stopped at recover-max, and another would recover as many again. */
