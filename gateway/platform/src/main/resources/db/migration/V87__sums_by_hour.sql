@@ -16,8 +16,6 @@ ALTER TABLE ledger_hour
   ADD COLUMN is_summed BOOLEAN NOT NULL DEFAULT FALSE COMMENT 'its rows of ledger_hour_sum are current',
   ADD COLUMN last_entered_at DATETIME(3) NOT NULL DEFAULT '1970-01-01' COMMENT 'of any entry that the hour has had, once it is summed';
 
-CREATE INDEX k_summed ON ledger_hour (is_summed, hour_number);
-
-CREATE INDEX k_entered ON ledger_hour (last_entered_at);
+ALTER TABLE ledger_hour ADD KEY k_summed (is_summed, hour_number), ADD KEY k_entered (last_entered_at), ALGORITHM = INPLACE, LOCK = NONE;
 
 UPDATE ledger_hour SET refresh_at = UTC_TIMESTAMP(3);

@@ -109,9 +109,11 @@ public final class Main {
                 all.stream().filter(type -> words.indexOf(name(type)) == 0).toList();
         CommandLine line = new CommandLine(new Main());
         if (words.equals(List.of("--help")) || words.equals(List.of("-h"))) {
-            all.stream()
-                    .filter(type -> !type.getAnnotation(Command.class).hidden())
-                    .forEach(type -> line.addSubcommand(name(type), CommandLine.Model.CommandSpec.create()));
+            for (Class<?> type : all) {
+                var listed = CommandLine.Model.CommandSpec.create();
+                listed.usageMessage().hidden(type.getAnnotation(Command.class).hidden());
+                line.addSubcommand(name(type), listed);
+            }
         } else {
             (named.isEmpty() ? all : named).forEach(line::addSubcommand);
         }

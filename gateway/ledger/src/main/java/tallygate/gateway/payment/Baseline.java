@@ -11,7 +11,7 @@ import tallygate.gateway.ledger.EffectKey;
  * @param scope the shop's route
  * @param entries how many the effect had
  * @param order that of its movement's last entry
- * @param forwarded the events about its movement that the shop had, and their repeats that were typed into it
+ * @param forwarded the events about its movement that the shop had, and their repeats
  * @param report empty if the data of an earlier release does not show what the shop has
  */
 public record Baseline(

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tallygate.callback.Sentence;
 import tallygate.gateway.ledger.Balance;
 import tallygate.gateway.ledger.Entry;
@@ -50,6 +51,7 @@ public final class ShopComparison {
     private final Map<TaskId, PaymentTask> tasks;
     private final ProvidersOrders orders;
     private final Map<String, Told> told = new HashMap<>();
+    private final Map<TaskId, Told> toldByTask = new HashMap<>();
     private final List<ShopMovement> movements;
     private final Balance decided;
     private final List<Balance> forwarded;
@@ -69,8 +71,10 @@ public final class ShopComparison {
             payment.factOf(member.task().value())
                     .filter(fact -> !fact.isAdjustment() && !fact.source().isHistory())
                     .flatMap(fact -> told(member, fact, Optional.ofNullable(tasks.get(member.task()))))
-                    .ifPresent(
-                            one -> told.merge(member.eventId(), one, BinaryOperator.minBy(Comparator.naturalOrder())));
+                    .ifPresent(one -> {
+                        toldByTask.put(member.task(), one);
+                        told.merge(member.eventId(), one, BinaryOperator.minBy(Comparator.naturalOrder()));
+                    });
         }
         this.decided = balance(Told.NEVER_GETS, true);
         this.forwarded = List.of(balance(Told.WILL_GET, false), balance(Told.MAY_HAVE, false));
@@ -292,21 +296,26 @@ public final class ShopComparison {
         return sums;
     }
 
-    /** A repeat of an event counts apart if it was typed in, since a person does not notice a duplicate as the shop does. */
+    /** A repeat of an event counts apart, since it overwrites what an operator has corrected in the shop after the first. */
     private List<String> had(ShopMovement movement) {
         List<String> events = payment.facts().stream()
                 .filter(movement::includes)
                 .map(Fact::eventId)
-                .filter(event -> told.get(event) == Told.HAS || told.get(event) == Told.MAY_HAVE)
+                .filter(event -> isOrMayBeHad(told.get(event)))
                 .toList();
-        Stream<String> typedRepeats = members()
-                .filter(member -> member.decision() == DeliveryDecision.BY_HAND
-                        && events.contains(member.eventId())
-                        && members()
-                                .anyMatch(first -> first.eventId().equals(member.eventId())
-                                        && first.task().compareTo(member.task()) < 0))
+        Stream<String> repeats = members()
+                .filter(member ->
+                        (member.decision() == DeliveryDecision.BY_HAND || isOrMayBeHad(toldByTask.get(member.task())))
+                                && events.contains(member.eventId())
+                                && members()
+                                        .anyMatch(first -> first.eventId().equals(member.eventId())
+                                                && first.task().compareTo(member.task()) < 0))
                 .map(member -> member.eventId() + " " + member.task());
-        return Stream.concat(events.stream(), typedRepeats).toList();
+        return Stream.concat(events.stream(), repeats).toList();
+    }
+
+    private static boolean isOrMayBeHad(@Nullable Told told) {
+        return told == Told.HAS || told == Told.MAY_HAVE;
     }
 
     private List<Entry> entries(ShopMovement movement) {

@@ -268,6 +268,7 @@ class MoneySimulationTest {
         a batch brings a moved event that ended under the former name of its route | FAILED_CAPTURE | PLUGIN | false | SEND_BATCH 854822, RENAME_ROUTE, BOOK_DUE, ASSIGN 977555
         the repeat of an expired webhook is typed into a shop that was corrected | SUBSCRIPTION | PLUGIN | true | SEND 383955, SEND_UNBOOKED 850744, SEND_HELD 542513, ASSIGN 91891, REBUILD 818242, EXPIRE 196062, FOLLOW_ADVICE, SEND 376472, RELEASE 973867, RESOLVE 262931
         a refund is typed on the assigned order, and its failure is forwarded to another | CHECKOUT | PLUGIN | false | SEND 568821, ASSIGN 344819, SEND 237716, SEND 510847, RESOLVE 3, DELIVER_ALL
+        a second account repeats a webhook after the shop was corrected | PARTIAL_CAPTURE | BESIDE_PLUGIN | true | SEND_ELSEWHERE 155207, SEND 438649, CLAIM 952756, RESPOND 82206, VOID 970611, SEND 810546, UNDO_VOID 165405, BOOK_DUE 127099, SEND 857251, FOLLOW_ADVICE
         a webhook is typed in after a report from before the upgrade | CHECKOUT | BESIDE_PLUGIN | true | SEND 283968, ASSIGN 82896, DELIVER_ALL, SEND 179325, SEND 983933, SEND 961903, UPGRADE, SEND 176188, SEND_UNBOOKED 281532, FOLLOW_ADVICE, RESOLVE 577367
         also as the first thing after it | CHECKOUT | BESIDE_PLUGIN | true | SEND 283968, ASSIGN 82896, DELIVER_ALL, SEND 179325, SEND 983933, SEND 961903, SEND 176188, UPGRADE, SEND_UNBOOKED 281532, FOLLOW_ADVICE, RESOLVE 577367
         two senders of a batch have the same attempt number | CHECKOUT | PLUGIN | true | SEND_BATCH 34809, ASSIGN 532778, BOOK_DUE, FOLLOW_ADVICE
