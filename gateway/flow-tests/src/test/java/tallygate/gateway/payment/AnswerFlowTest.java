@@ -597,6 +597,40 @@ class AnswerFlowTest {
     }
 
     @Test
+    void theListSaysThatAFailureIsOnTheFormerOrderOfAMovedPayment() throws Exception {
+        start("");
+        shop.intent("A", 4500);
+        gateway.advance(ofSeconds(10));
+        gateway.receiver()
+                .respond(
+                        "/orders",
+                        call -> StubReceiver.Reply.of(
+                                call.json().path("bizId").asText().equals("A") ? 422 : 204));
+        gateway.command("ledger", "assign", shop.task("intent_A"), "B", "--reason", "wrong cart");
+        gateway.advance(ofMinutes(1));
+        console.signIn();
+
+        assertThat(Console.text(console.get("/payments?delivery=failed").body()))
+                .containsPattern("Failed\\s+on its former order A");
+    }
+
+    @Test
+    void aDoubtAboutSeveralOrdersShowsEachOnlyItsOwnDeliveries() throws Exception {
+        start("");
+        gateway.receiver().respond("/orders", _ -> StubReceiver.Reply.json("{\"code\":0}"));
+        shop.intent("A", 100);
+        gateway.advance(ofSeconds(10));
+        gateway.receiver().respond("/orders", _ -> StubReceiver.Reply.json("{\"code\":9999}"));
+        shop.intent("B", 200);
+        shop.intent("C", 300);
+        gateway.advance(ofMinutes(2));
+        assertThat(open()).containsExactly("success-doubted");
+
+        assertThat(order("B")).contains(page("success-doubted")).doesNotContain(shop.task("intent_C"));
+        assertThat(order("C")).contains(page("success-doubted")).doesNotContain(shop.task("intent_B"));
+    }
+
+    @Test
     void anAnswerIsTakenBackWhileItHoldsTheWebhook() throws Exception {
         start("");
         reconcile("A 45.00");

@@ -56,4 +56,15 @@ public record PaymentLine(
                 deliveries,
                 movement.isDamaged());
     }
+
+    /** The former order on which a route's delivery is in this state, if none on the present order is. */
+    public Optional<String> formerOrderWith(String route, Delivery delivery) {
+        List<String> orders = movements.stream()
+                .filter(movement -> movement.deliveries().get(route) == delivery)
+                .map(PaymentSummary.Movement::order)
+                .toList();
+        return orders.contains(order)
+                ? Optional.empty()
+                : orders.stream().filter(other -> !other.isEmpty()).findFirst();
+    }
 }

@@ -39,8 +39,10 @@ final class ReconcileFetchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        // A gateway can neither write the file of --out, nor promise that the download has ended.
         return common.run(
                 (_, endpoint) -> endpoint.account().equals(account),
+                false,
                 api -> out.isPresent() ? download(api, out.get()) : fetch(api));
     }
 

@@ -58,6 +58,10 @@ public final class ReconcileMixin {
         return asJson;
     }
 
+    boolean isEmbeddedInGateway() {
+        return isEmbeddedInGateway;
+    }
+
     public PrintWriter out() {
         return spec.commandLine().getOut();
     }
@@ -94,12 +98,12 @@ public final class ReconcileMixin {
         return run(callsApi, true, work);
     }
 
-    /** @param prefersGateway false for work that should not burden a gateway, unless that has the database embedded */
+    /** @param prefersGateway false calls a gateway only if that has the database embedded */
     int run(BiPredicate<GatewayConfig, EndpointConfig> callsApi, boolean prefersGateway, ApiWork work)
             throws InterruptedException {
         if (load(new Problems()) instanceof Loading.Loaded loaded) {
             ApiAccess gateway = ApiAccess.of(config);
-            isEmbeddedInGateway = isEmbeddedInGateway(loaded.config());
+            isEmbeddedInGateway = isHeldByAGateway(loaded.config());
             if (isEmbeddedInGateway || (prefersGateway && hasSameSettings(gateway, loaded))) {
                 return call(work, new ReconcileApi.Remote(gateway));
             }
@@ -161,7 +165,7 @@ public final class ReconcileMixin {
         return ConfigFiles.loadWithoutSecrets(config, unavailable);
     }
 
-    private static boolean isEmbeddedInGateway(GatewayConfig config) {
+    private static boolean isHeldByAGateway(GatewayConfig config) {
         if (DatabaseSource.external(config).isPresent()) {
             return false;
         }

@@ -69,8 +69,8 @@ final class ReconcileRunCommand implements Callable<Integer> {
             return common.fail(Exit.UNAVAILABLE, job.path("error").asText());
         }
         List<JsonNode> runs = job.path("runs").valueStream().toList();
-        // Released output: JSON has whole certificates without a gateway, and their digests with one.
-        if (common.asJson() ? api instanceof ReconcileApi.Local : period.isOneDay()) {
+        // Released output: JSON has whole certificates, or their digests if a gateway has the database embedded.
+        if (common.asJson() ? !common.isEmbeddedInGateway() : period.isOneDay()) {
             for (JsonNode run : runs) {
                 List<JsonNode> digests = run.path("certificates").valueStream().toList();
                 ArrayNode whole =

@@ -28,6 +28,7 @@ import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.Parameter;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.admin.web.ValueType;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.OperationsStore;
@@ -35,6 +36,7 @@ import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.operations.TimelineEntry;
 import tallygate.gateway.payment.Correction;
 import tallygate.gateway.payment.hand.AdjustmentPlanner;
+import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.payment.query.LoggedCorrection;
 import tallygate.gateway.privacy.Masking;
@@ -145,6 +147,7 @@ public final class TaskPages {
         // That list is capped, and lacks a held event that does not have its order yet.
         Set<TaskId> listed = tasks.stream().map(TaskRow::id).collect(Collectors.toCollection(HashSet::new));
         Stream<TaskId> doubted = order.discrepancies().stream()
+                .filter(row -> namesTaskOf(order.id(), row.finding()))
                 .flatMap(row -> row.finding().task().stream().mapToObj(TaskId::new));
         Stream<TaskId> owed = order.ledger().entries().stream()
                 .filter(entry -> entry.delivery().isOpen())
@@ -174,6 +177,13 @@ public final class TaskPages {
                                 answeredOutsideLedger(order),
                                 isCorrected,
                                 askable)));
+    }
+
+    /** A discrepancy about several orders names a task of one of them only. A hand booking's is about the same money. */
+    private static boolean namesTaskOf(String order, DiscrepancyFinding finding) {
+        return finding.bizId().isEmpty()
+                || finding.bizId().equals(order)
+                || finding.kind().equals(LedgerFindings.BOOKED_BY_HAND);
     }
 
     /** An answer is all that is known of an order without a payment, and of money that the ledger lacks. */

@@ -56,6 +56,10 @@ public final class PeriodReports {
     private static final int PAGE = 1000;
     private static final int NAMED_ORDERS_MAX = 5;
 
+    /** The kinds whose answer accepts no difference. */
+    private static final Set<String> QUESTIONS =
+            Set.of(LedgerFindings.BOOKED_BY_HAND, DiscrepancyKind.SUCCESS_DOUBTED.code());
+
     private final Reconciliation.Stores stores;
     private final LedgerStore ledger;
 
@@ -101,13 +105,10 @@ public final class PeriodReports {
                 closing);
     }
 
-    /**
-     * What was accepted is no difference once the ledger has the missing money, or has voided the unlisted entry. An answer
-     * about a hand booking accepts none.
-     */
+    /** What was accepted is no difference once the ledger has the missing money, or has voided the unlisted entry. */
     private List<DiscrepancyRow> accepted(Account account, Period period) {
         List<DiscrepancyRow> accepted = stores.reports().accepted(account.source(), period).stream()
-                .filter(row -> !row.finding().kind().equals(LedgerFindings.BOOKED_BY_HAND))
+                .filter(row -> !QUESTIONS.contains(row.finding().kind()))
                 .toList();
         List<String> effects = accepted.stream()
                 .filter(row -> isMissing(row) || isUnlisted(row))

@@ -342,7 +342,8 @@ public final class Attention {
     }
 
     public String describe(AlertView alert) {
-        return context.alertWording().describe(alert.kind(), alert.subject(), alert.summary(), alert.facts());
+        String text = context.alertWording().describe(alert.kind(), alert.subject(), alert.summary(), alert.facts());
+        return withReason(context, text, AlertWording.error(alert.facts(), AlertWording.ERROR));
     }
 
     private void add(String icon, String title, String text, String href, String runbook, List<AlertView> alerts) {
