@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.ledger.Money;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.SteppedGateway.CommandResult;
@@ -274,6 +275,17 @@ class AnswerFlowTest {
 
         gateway.advance(ofSeconds(10));
         assertThat(received()).isEqualTo(Map.of("A", net));
+    }
+
+    @Test
+    void anApproverSeesThatARefundTakesMoneyOut() throws Exception {
+        startWithApprovals();
+        shop.checkout("A", 5000);
+        shop.refund("A", "re_1", 700);
+        String refund = gateway.column("SELECT id FROM async_task WHERE effect_key = 'shop:refunded:re_1'")
+                .getFirst();
+
+        assertThat(shop.approved("deliveries", "resend", refund)).contains("Amount: " + new Money(-700, "EUR").text());
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import tallygate.callback.Sentence;
+import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.jdbc.Batches;
@@ -26,7 +27,7 @@ final class TaskAmounts {
 
     private TaskAmounts() {}
 
-    /** The amounts that the tasks' events state, once per movement. Empty for tasks without one. */
+    /** The net of what the tasks' events state, once per movement. Empty for tasks without one. */
     static Sentence summary(JdbcSession session, List<TaskId> tasks) throws SQLException {
         List<Money> amounts = new ArrayList<>();
         List<String> orders = new ArrayList<>();
@@ -34,7 +35,9 @@ final class TaskAmounts {
         Batches.forEach(session, STATED, tasks, row -> {
             String effect = PaymentColumns.read(row).ledger().effect();
             if (effect.isEmpty() || movements.add(effect)) {
-                amounts.add(new Money(row.getLong("amount_minor"), row.getString("currency")));
+                long minor = row.getLong("amount_minor");
+                boolean goesOut = EffectKey.parse(effect).sign() < 0;
+                amounts.add(new Money(goesOut ? -minor : minor, row.getString("currency")));
             }
             orders.add(row.text("biz_id"));
         });
