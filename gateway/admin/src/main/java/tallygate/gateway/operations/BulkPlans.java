@@ -62,19 +62,19 @@ public final class BulkPlans {
 
     /** @return the job id; empty if no matching failed task has this cause */
     public OptionalLong ofCause(String key, TaskSearch.Filter filter, TaskSearch.Span span, Actor actor) {
-        var name = new AtomicReference<String>();
+        var name = new AtomicReference<Sentence>();
         List<TaskId> tasks = failed(filter, span, task -> {
             boolean hasCause =
                     FailureGroups.keyOf(task.route(), task.lastError()).equals(key);
             if (hasCause && name.get() == null) {
-                name.set(task.route() + ": "
-                        + task.lastError().mapTexts(FailureGroups::normalize).english());
+                name.set(Sentence.verbatim(task.route() + ": ")
+                        .append(task.lastError().mapTexts(FailureGroups::normalize)));
             }
             return hasCause;
         });
         return tasks.isEmpty()
                 ? OptionalLong.empty()
-                : OptionalLong.of(bulk.plan(Sentence.verbatim(Objects.requireNonNull(name.get())), tasks, actor));
+                : OptionalLong.of(bulk.plan(Objects.requireNonNull(name.get()), tasks, actor));
     }
 
     /**

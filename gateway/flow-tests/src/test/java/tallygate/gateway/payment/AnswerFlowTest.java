@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.config.text.Language;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.operations.ApprovalStore;
@@ -286,6 +287,31 @@ class AnswerFlowTest {
                 .getFirst();
 
         assertThat(shop.approved("deliveries", "resend", refund)).contains("Amount: " + new Money(-700, "EUR").text());
+    }
+
+    @Test
+    void aPeriodThatWasClosedWithoutMoneyHadZeroAtClosing() throws Exception {
+        start("");
+        reconcile();
+        String period = "/books/shop?from=%s&through=%1$s".formatted(day);
+        console.press(period, "Close this period", "");
+
+        adjust("A", "--amount 3 --reference pi_A");
+
+        assertThat(Console.text(console.get(period).body())).contains("Collected, by the ledger EUR 0.00 EUR 3.00");
+    }
+
+    @Test
+    void aJobNamesItsCauseInTheReadersLanguage() throws Exception {
+        start("");
+        gateway.receiver().respond("/orders", 422);
+        shop.checkout("A", 5000);
+        gateway.advance(ofSeconds(10));
+
+        console.press("/tasks?status=failed", "Retry all…", "");
+
+        assertThat(gateway.stores().bulk().find(1).orElseThrow().cause().in(Language.CHINESE))
+                .startsWith("orders: 永久失败：HTTP 422");
     }
 
     @Test

@@ -154,11 +154,15 @@ public record PeriodReport(
                 .toList();
     }
 
-    /** Totals have no line for what is unexplained if both balances are known and agree. */
+    /**
+     * Totals have no ledger lines for a currency without entries, and no line for what is unexplained if both balances
+     * are known and agree.
+     */
     private static Optional<BigDecimal> total(Map<String, BigDecimal> totals, String key) {
-        boolean isZero = key.endsWith(".unexplained")
-                && Stream.of(".opening", ".closing")
-                        .allMatch(balance -> totals.containsKey(key.replace(".unexplained", balance)));
+        boolean isZero = key.contains(" ledger.")
+                || (key.endsWith(".unexplained")
+                        && Stream.of(".opening", ".closing")
+                                .allMatch(balance -> totals.containsKey(key.replace(".unexplained", balance))));
         return Optional.ofNullable(totals.get(key))
                 .or(() -> Optional.of(Amounts.scaled(BigDecimal.ZERO, key.substring(0, key.indexOf(' '))))
                         .filter(_ -> isZero));
