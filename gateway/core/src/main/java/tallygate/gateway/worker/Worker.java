@@ -72,9 +72,14 @@ public final class Worker {
                 .toList();
     }
 
-    /** Lambdas rather than method references, because the loops are created after the engine. */
+    /** The fields are read at each call, because the loops are created after the engine. */
     private WakeUps wakeUps() {
-        return new WakeUps(() -> outcomeJob.wake(), () -> duePoller.wake(), () -> lanes.ifPresent(BackgroundJob::wake));
+        return new WakeUps(() -> outcomeJob.wake(), this::claimNow, () -> lanes.ifPresent(BackgroundJob::wake));
+    }
+
+    private void claimNow() {
+        engine.duePoller().announce();
+        duePoller.wake();
     }
 
     /** A worker without lane pauses, outcome probes or backlog metrics. */
@@ -210,7 +215,7 @@ public final class Worker {
 
         @Override
         public void wake() {
-            duePoller.wake();
+            claimNow();
         }
     }
 }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tallygate.imitation.StripeEvents;
 
 /** A node without work leaves the database alone, and still notices work within half a second. */
 @Tag("slow")
@@ -88,6 +89,39 @@ class IdleTest {
         pass(Duration.ofMillis(1_500));
 
         assertThat(deliveries()).isEqualTo(3);
+    }
+
+    @Test
+    void anEventThatWaitedForItsOrderDoesNotMakeTheNodePollFaster() throws Exception {
+        gateway.stripe("shop", StripeEvents.event("evt_1", "payment_intent.succeeded", gateway.now(), """
+            "id":"pi_1","object":"payment_intent","amount_received":100,"currency":"usd","status":"succeeded"\
+            \
+            """));
+        pass(Duration.ofSeconds(1));
+        gateway.stripe("shop", StripeEvents.event("evt_2", "checkout.session.completed", gateway.now(), """
+            "id":"cs_1","object":"checkout.session","payment_intent":"pi_1","client_reference_id":"A",
+             "mode":"payment","payment_status":"paid","amount_total":100,"currency":"usd"\
+            \
+            """));
+        gateway.runDueJobs();
+        assertThat(deliveries()).isEqualTo(2);
+        long before = polls();
+
+        for (int tick = 0; tick < 100; tick++) {
+            gateway.clock().pass(Duration.ofMillis(5));
+            gateway.runDueJobs();
+        }
+
+        assertThat(polls() - before).isBetween(1L, 4L);
+    }
+
+    private long polls() {
+        return (long) gateway.node()
+                .meters()
+                .get("tallygate.job.successes")
+                .tag("name", "work-claimer")
+                .functionCounter()
+                .count();
     }
 
     @Test

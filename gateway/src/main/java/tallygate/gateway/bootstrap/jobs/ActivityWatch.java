@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import tallygate.gateway.discrepancy.DiscrepancyReview;
+import tallygate.gateway.ingest.RejectedPayments;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.payment.check.LedgerMonitor;
 import tallygate.gateway.reconcile.recovery.InquiryJob;
@@ -49,27 +50,18 @@ public final class ActivityWatch implements AutoCloseable {
     private static final Rest COVERED_REST = new Rest(Duration.ofMillis(150), Duration.ofMinutes(2));
 
     /** These also have work that it does not show. */
-    private static final Map<String, Rest> SLOWED = Map.of(
-            "ledger-history",
-            new Rest(Duration.ofSeconds(1), Duration.ofMinutes(1)),
-            "ledger-check",
-            new Rest(LedgerMonitor.INTERVAL, Duration.ofMinutes(1)),
-            "ledger-sweep",
-            new Rest(LedgerMonitor.INTERVAL, Duration.ofSeconds(40)),
-            "discrepancy-review",
-            new Rest(DiscrepancyReview.INTERVAL, Duration.ofSeconds(30)),
-            "stuck-entries",
-            new Rest(StuckEntriesJob.INTERVAL, Duration.ofSeconds(30)),
-            "payment-inquiry",
-            new Rest(InquiryJob.POLL, Duration.ofSeconds(30)),
-            "ledger-gaps",
-            new Rest(LedgerMonitor.INTERVAL, Duration.ofSeconds(30)),
-            "waiting-days",
-            new Rest(WaitingDaysJob.INTERVAL, Duration.ofSeconds(30)),
-            "undone-sagas",
-            new Rest(Duration.ofSeconds(1), Duration.ofSeconds(30)),
-            "retention",
-            new Rest(RetentionJob.INTERVAL, Duration.ofMinutes(2)));
+    private static final Map<String, Rest> SLOWED = Map.ofEntries(
+            Map.entry("ledger-history", new Rest(Duration.ofSeconds(1), Duration.ofMinutes(1))),
+            Map.entry("ledger-check", new Rest(LedgerMonitor.INTERVAL, Duration.ofMinutes(1))),
+            Map.entry("ledger-sweep", new Rest(LedgerMonitor.INTERVAL, Duration.ofSeconds(40))),
+            Map.entry("discrepancy-review", new Rest(DiscrepancyReview.INTERVAL, Duration.ofSeconds(30))),
+            Map.entry("stuck-entries", new Rest(StuckEntriesJob.INTERVAL, Duration.ofSeconds(30))),
+            Map.entry("payment-inquiry", new Rest(InquiryJob.POLL, Duration.ofSeconds(30))),
+            Map.entry("ledger-gaps", new Rest(LedgerMonitor.INTERVAL, Duration.ofSeconds(30))),
+            Map.entry("waiting-days", new Rest(WaitingDaysJob.INTERVAL, Duration.ofSeconds(30))),
+            Map.entry("rejected-payments", new Rest(RejectedPayments.INTERVAL, Duration.ofMinutes(2))),
+            Map.entry("undone-sagas", new Rest(Duration.ofSeconds(1), Duration.ofSeconds(30))),
+            Map.entry("retention", new Rest(RetentionJob.INTERVAL, Duration.ofMinutes(2))));
 
     private final IdleBackoff backoff;
     private final JobScheduler jobs;

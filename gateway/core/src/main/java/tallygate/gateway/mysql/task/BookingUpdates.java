@@ -2,9 +2,12 @@ package tallygate.gateway.mysql.task;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
@@ -28,27 +31,40 @@ import tallygate.gateway.task.WaitReason;
 /** The statements for the {@link TaskEvent}s that booking causes, inside its transaction. */
 public final class BookingUpdates {
     /**
-     * A negative delay leaves the due time. Positional, because it runs for every event. A claim does not raise
-     * {@code state_version}, so the guard also compares epoch, status and flags.
+     * For tasks that make the same {@link Transition}. A claim does not raise {@code state_version}, so the guard also
+     * compares epoch, status and flags. Without a delay, the due time stays.
      */
-    private static final MultiRowSql CHANGE = MultiRowSql.fineGrained(
-            """
-            UPDATE (SELECT 0 AS id, 0 AS old_version, 0 AS old_state, 0 AS old_flags, 0 AS status, 0 AS lane, 0 AS delay, 0 AS wait_reason,
-                           0 AS owner, 0 AS flags, CAST(NULL AS SIGNED) AS effect_of, CAST(NULL AS SIGNED) AS amount_minor,
-                           CAST(NULL AS CHAR(16)) AS currency, CAST(NULL AS BINARY) AS biz_id, CAST(NULL AS BINARY) AS effect_key
-                    UNION ALL (…)) m
-            STRAIGHT_JOIN async_task t FORCE INDEX (PRIMARY) ON t.id = m.id
-               SET t.status = m.status, t.lane = m.lane, t.wait_reason = m.wait_reason, t.payment_flags = m.flags,
-                   t.next_retry_time = IF(m.delay < 0, t.next_retry_time, UTC_TIMESTAMP(3) + INTERVAL m.delay MICROSECOND),
-                   t.lease_owner = IF(m.owner = 0, t.lease_owner, m.owner), t.lease_epoch = t.lease_epoch + (m.owner <> 0),
-                   t.attempts = t.attempts + (m.owner <> 0), t.effect_of = m.effect_of, t.amount_minor = m.amount_minor,
-                   t.currency = m.currency, t.biz_id = m.biz_id, t.effect_key = m.effect_key, t.link_due = NULL,
-                   t.padding = '', t.state_version = m.old_version + 1, t.%s
-             WHERE t.state_version = m.old_version
-               AND t.lease_epoch * 100 + t.wait_reason * 10 + t.status = m.old_state AND t.payment_flags = m.old_flags
-            """.formatted(JdbcSession.TOUCH),
-            "SELECT " + "CAST(? AS SIGNED), ".repeat(12) + "CAST(? AS CHAR(16)), CAST(? AS BINARY), CAST(? AS BINARY)",
-            " UNION ALL ");
+    private static final MultiRowSql CHANGE = new MultiRowSql(rows -> """
+        UPDATE async_task FORCE INDEX (PRIMARY)
+           SET status = ?, lane = ?, wait_reason = ?, payment_flags = ?,
+               lease_owner = COALESCE(?, lease_owner), lease_epoch = lease_epoch + ?, attempts = attempts + ?,
+               next_retry_time = COALESCE(UTC_TIMESTAMP(3) + INTERVAL %1$s MICROSECOND, next_retry_time),
+               effect_of = %1$s, amount_minor = %1$s, currency = %1$s, biz_id = %1$s, effect_key = %1$s,
+               link_due = NULL, padding = '', state_version = state_version + 1, %2$s
+         WHERE state_version = ? AND lease_epoch = ? AND status = ? AND wait_reason = ? AND payment_flags = ? AND id IN (?%3$s)
+        """.formatted(
+                    "CASE id" + " WHEN ? THEN ?".repeat(rows) + " END", JdbcSession.TOUCH, ", ?".repeat(rows - 1)));
+
+    /** The values of {@link #CHANGE} that differ from task to task, in its order. */
+    private static final List<Batches.Binder<Change>> OWN_VALUES = List.of(
+            (to, change) -> to.add(
+                    change.event().isEmpty()
+                            ? OptionalLong.empty()
+                            : OptionalLong.of(change.delay().toMillis() * 1000)),
+            (to, change) -> to.add(change.columns()
+                    .carrier()
+                    .map(id -> OptionalLong.of(id.value()))
+                    .orElse(OptionalLong.empty())),
+            (to, change) -> to.add(change.columns().amountMinor()),
+            (to, change) -> to.add(change.columns().currency()),
+            (to, change) -> to.addBlob(IdColumns.column(change.columns().order())),
+            (to, change) -> to.addBlob(
+                    change.columns().effectKey().isEmpty()
+                            ? null
+                            : IdColumns.column(change.columns().effectKey())));
+
+    /** The server searches each {@code CASE} from its start, so a row costs more in a longer statement. */
+    private static final int ROWS_MAX = 64;
 
     /** The new epoch keeps a late result of an earlier attempt from completing the task. */
     private static final MultiRowSql RESTART = MultiRowSql.fineGrained("""
@@ -117,16 +133,49 @@ public final class BookingUpdates {
         }
     }
 
+    /** The part of a change that many tasks of a batch have in common. */
+    private record Transition(int version, int epoch, Position from, Position to, int lane, boolean isHandedOver) {
+        static Transition of(Change change) {
+            Seen seen = change.seen();
+            TaskState next =
+                    change.event().flatMap(event -> event.after(seen.state())).orElse(seen.state());
+            boolean waitsForOrder =
+                    change.is(TaskEvent.SCHEDULE) && change.delay().isPositive();
+            WaitReason wait =
+                    change.event().isEmpty() ? seen.waitReason() : waitsForOrder ? WaitReason.EARLY : WaitReason.NONE;
+            return new Transition(
+                    seen.version(),
+                    seen.epoch(),
+                    new Position(
+                            seen.state().status(),
+                            seen.waitReason(),
+                            seen.payment().flags()),
+                    new Position(next.status(), wait, change.columns().payment().flags()),
+                    change.columns().lane(),
+                    change.is(TaskEvent.HAND_OVER));
+        }
+    }
+
+    private record Position(TaskStatus status, WaitReason waitReason, int flags) {}
+
     private BookingUpdates() {}
 
     /**
-     * Writes any number of decisions with one statement, and one more each if tasks are reopened or withdrawn.
+     * Writes the decisions with one statement for each kind of transition, and one more each if tasks are reopened or withdrawn.
      *
      * @param owner of the leases that are handed over
      * @throws StoreException TRANSIENT if a row has changed since it was read
      */
     public static void apply(JdbcSession session, List<Change> changes, long owner) throws SQLException {
-        if (Batches.update(session, CHANGE, changes, (to, change) -> bind(to, change, owner)) != changes.size()) {
+        Map<Transition, List<Change>> alike = changes.stream()
+                .collect(Collectors.groupingBy(Transition::of, LinkedHashMap::new, Collectors.toList()));
+        int updated = 0;
+        for (Map.Entry<Transition, List<Change>> group : alike.entrySet()) {
+            for (List<Change> part : Batches.parts(group.getValue(), ROWS_MAX)) {
+                updated += update(session, group.getKey(), part, owner);
+            }
+        }
+        if (updated != changes.size()) {
             throw new StoreException(StoreException.Kind.TRANSIENT, "a task changed while it was being booked");
         }
         List<Change> reopened =
@@ -158,31 +207,31 @@ public final class BookingUpdates {
         }
     }
 
-    private static void bind(Params to, Change change, long owner) throws SQLException {
-        Seen seen = change.seen();
-        Columns columns = change.columns();
-        TaskState next =
-                change.event().flatMap(event -> event.after(seen.state())).orElse(seen.state());
-        boolean waitsForOrder = change.is(TaskEvent.SCHEDULE) && change.delay().isPositive();
-        WaitReason wait =
-                change.event().isEmpty() ? seen.waitReason() : waitsForOrder ? WaitReason.EARLY : WaitReason.NONE;
-        to.add(seen.id().value())
-                .add(seen.version())
-                .add(seen.epoch() * 100L
-                        + seen.waitReason().code() * 10L
-                        + seen.state().status().code())
-                .add(seen.payment().flags())
-                .add(next.status().code())
-                .add(columns.lane())
-                .add(change.event().isEmpty() ? -1 : change.delay().toMillis() * 1000)
-                .add(wait.code())
-                .add(change.is(TaskEvent.HAND_OVER) ? owner : 0)
-                .add(columns.payment().flags())
-                .add(columns.carrier().map(id -> OptionalLong.of(id.value())).orElse(OptionalLong.empty()))
-                .add(columns.amountMinor())
-                .add(columns.currency())
-                .addBlob(IdColumns.column(columns.order()))
-                .addBlob(columns.effectKey().isEmpty() ? null : IdColumns.column(columns.effectKey()));
+    private static int update(JdbcSession session, Transition transition, List<Change> changes, long owner)
+            throws SQLException {
+        int claims = transition.isHandedOver() ? 1 : 0;
+        Params params = session.prepare(CHANGE.exactly(changes.size()))
+                .add(transition.to().status().code())
+                .add(transition.lane())
+                .add(transition.to().waitReason().code())
+                .add(transition.to().flags())
+                .add(transition.isHandedOver() ? OptionalLong.of(owner) : OptionalLong.empty())
+                .add(claims)
+                .add(claims);
+        for (Batches.Binder<Change> value : OWN_VALUES) {
+            for (Change change : changes) {
+                value.bind(params.add(change.seen().id().value()), change);
+            }
+        }
+        params.add(transition.version())
+                .add(transition.epoch())
+                .add(transition.from().status().code())
+                .add(transition.from().waitReason().code())
+                .add(transition.from().flags());
+        for (Change change : changes) {
+            params.add(change.seen().id().value());
+        }
+        return params.update();
     }
 
     /** For tasks that booking has inserted as ended, to record that their entries were withdrawn. */

@@ -3,6 +3,7 @@ package tallygate.gateway.worker.lease;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +42,8 @@ public final class DueTaskPoller {
     private final FailureBackoff failureBackoff;
     private final FullScanSchedule fullScans;
     private final PollSchedule schedule;
+    private final AtomicBoolean isAnnounced = new AtomicBoolean();
+    private boolean isPollAnnounced;
     private long foundNanos;
     private boolean isPerRoute;
 
@@ -62,7 +65,13 @@ public final class DueTaskPoller {
         this.fullScans = new FullScanSchedule(runtime.nanos(), tuning.fullDueScan());
     }
 
+    /** This node has made tasks due, and starts a poll for them. Finding those is no reason to poll more often. */
+    public void announce() {
+        isAnnounced.set(true);
+    }
+
     public NextRun runOnce() {
+        isPollAnnounced = isAnnounced.getAndSet(false);
         long began = runtime.nanos().getAsLong();
         dispatcher.dispatch();
         List<RouteQueues.Capacity> open = schedule.due(inFlightTasks.capacitiesForDue());
@@ -154,7 +163,7 @@ public final class DueTaskPoller {
     }
 
     private void recordFound(int found) {
-        if (found > 0) {
+        if (found > 0 && !isPollAnnounced) {
             foundNanos = runtime.nanos().getAsLong();
         }
     }

@@ -51,10 +51,15 @@ public final class Batches {
 
     /** Splits into parts of the sizes that {@link MultiRowSql} has, by repeating the last item. */
     public static <T> List<List<T>> parts(Collection<T> items) {
+        return parts(items, MultiRowSql.MAX);
+    }
+
+    /** @param max a power of two */
+    public static <T> List<List<T>> parts(Collection<T> items, int max) {
         List<T> all = List.copyOf(items);
         List<List<T>> parts = new ArrayList<>();
-        for (int from = 0; from < all.size(); from += MultiRowSql.MAX) {
-            List<T> part = new ArrayList<>(all.subList(from, Math.min(all.size(), from + MultiRowSql.MAX)));
+        for (int from = 0; from < all.size(); from += max) {
+            List<T> part = new ArrayList<>(all.subList(from, Math.min(all.size(), from + max)));
             part.addAll(Collections.nCopies(MultiRowSql.roundUp(part.size()) - part.size(), part.getLast()));
             parts.add(part);
         }
