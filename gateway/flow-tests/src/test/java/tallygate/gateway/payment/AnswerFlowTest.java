@@ -668,6 +668,36 @@ class AnswerFlowTest {
         assertThat(order("C")).contains(page("success-doubted")).doesNotContain(shop.task("intent_B"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "intent_A, callback-missing, The shop has this payment",
+        "refund_re_1, refund-unknown, The shop has this refund"
+    })
+    void aVoidIsNotUndoneWhileTheShopIsSaidToHaveItsMoney(String event, String kind, String answer) throws Exception {
+        start("");
+        shop.intent("A", 4500);
+        shop.refund("A", "re_1", 700);
+        gateway.advance(ofSeconds(10));
+        gateway.command("ledger", "void", shop.task(event), "--reason", "a mistake");
+        gateway.advance(ofSeconds(10));
+        reconcile("A 45.00", "A -7.00 re_1");
+        press(page(kind), answer);
+        Map<String, Long> before = received();
+        String[] undo = {"ledger", "adjust", "--undo-void", shop.task(event), "--reason", "it was genuine"};
+
+        assertThat(gateway.command(undo).err()).contains("take that answer back");
+        gateway.advance(ofSeconds(10));
+        assertThat(received()).isEqualTo(before);
+        assertThat(order("A")).doesNotContain("undo-void");
+
+        press(page(kind), "The shop does not have it after all");
+        assertThat(order("A")).contains("undo-void");
+        assertThat(gateway.command(undo).err()).isEmpty();
+        gateway.advance(ofMinutes(4));
+        assertThat(received()).isEqualTo(Map.of("A", 3800L));
+        assertThat(open()).isEmpty();
+    }
+
     @Test
     void anAnswerIsTakenBackWhileItHoldsTheWebhook() throws Exception {
         start("");

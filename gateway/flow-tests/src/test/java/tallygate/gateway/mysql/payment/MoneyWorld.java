@@ -786,6 +786,9 @@ final class MoneyWorld {
         try {
             approvals.request(new OperatorAction.UndoVoid(task.id()), OPERATOR, "simulated");
         } catch (StoreException e) {
+            if (e.getMessage().contains("a person has said that the shop has its money")) {
+                return;
+            }
             boolean isVoidUnbooked = !tasks(other -> other.payment().booking().isVoided()
                             && other.payment().booking().awaitsBooking()
                             && movement(other).equals(movement(task)))

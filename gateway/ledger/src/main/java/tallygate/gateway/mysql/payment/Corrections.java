@@ -53,7 +53,7 @@ public final class Corrections {
         PaymentTask task =
                 task(session, locks, id).orElseThrow(() -> refused(id, "does not exist or belongs to no payment"));
         Payment before = BookingTransaction.dryRun(session, locks, task);
-        Optional<String> obstacle = obstacle(task, before, correction);
+        Optional<String> obstacle = obstacle(session, task, before, correction);
         if (obstacle.isPresent()) {
             throw refused(id, obstacle.get());
         }
@@ -93,9 +93,9 @@ public final class Corrections {
                                 named.id(),
                                 entries.isEmpty() ? "" : entries.getLast().order(),
                                 named.fact().report().isPresent()
-                                        && obstacle(named, payment, new Correction.VoidMovement())
+                                        && obstacle(session, named, payment, new Correction.VoidMovement())
                                                 .isEmpty(),
-                                obstacle(named, payment, new Correction.UndoVoid())
+                                obstacle(session, named, payment, new Correction.UndoVoid())
                                         .isEmpty()));
             }
         }
@@ -140,7 +140,7 @@ public final class Corrections {
             return false;
         }
         Payment payment = BookingTransaction.dryRun(session, true, task.get());
-        if (obstacle(task.get(), payment, correction).isPresent()
+        if (obstacle(session, task.get(), payment, correction).isPresent()
                 || !store(session, task.get(), correction.recordedOn(task.get().info(), now(session)))) {
             return false;
         }
@@ -239,7 +239,8 @@ public final class Corrections {
                 .stream().filter(Corrections::isCorrectable).findFirst();
     }
 
-    private static Optional<String> obstacle(PaymentTask task, Payment payment, Correction correction) {
+    private static Optional<String> obstacle(
+            JdbcSession session, PaymentTask task, Payment payment, Correction correction) throws SQLException {
         if (correction instanceof Correction.Assign) {
             return Optional.empty();
         }
@@ -255,9 +256,24 @@ public final class Corrections {
                     "would count beside the amount that was entered by hand for its payment; void that adjustment"
                             + " first");
         }
+        if (isVoided && correction instanceof Correction.UndoVoid && isSaidToBeInShop(session, task, payment)) {
+            return Optional.of(
+                    "would be delivered, although a person has said that the shop has its money. If the shop lacks it,"
+                            + " take that answer back in its discrepancy first");
+        }
         return correction instanceof Correction.UndoVoid
                 ? Optional.of("is not voided").filter(_ -> !isVoided)
                 : Optional.of("is already voided").filter(_ -> isVoided);
+    }
+
+    private static boolean isSaidToBeInShop(JdbcSession session, PaymentTask task, Payment payment)
+            throws SQLException {
+        List<EffectKey> effects = Stream.concat(
+                        Stream.of(task.fact()), payment.facts().stream().filter(task.fact()::isSameMovement))
+                .flatMap(fact -> fact.report().stream())
+                .map(Report::effect)
+                .toList();
+        return new HandBookings(session).hasOpenAcceptance(task.accounts(), effects);
     }
 
     /** Whether the provider's event reports a payment whose amount an operator has entered again. */

@@ -132,6 +132,13 @@ public final class HandBookings {
         return find(Set.of(booking.effect().reference()), Set.of(booking.order()));
     }
 
+    /** Whether a person has said that the shop has one of these movements, which the ledger lacks. */
+    boolean hasOpenAcceptance(List<String> accounts, List<EffectKey> effects) throws SQLException {
+        return find(effects.stream().map(EffectKey::reference).collect(Collectors.toSet()), Set.of()).stream()
+                .filter(booking -> booking.isOpen() && !booking.isAdjustment() && accounts.contains(booking.account()))
+                .anyMatch(booking -> effects.stream().anyMatch(booking.effect()::isSameKind));
+    }
+
     /** All that are on the orders of these. */
     Set<HandBooking> onOrdersOf(Collection<HandBooking> bookings) throws SQLException {
         return find(

@@ -62,7 +62,8 @@ class ReconciliationTest extends ReconcileRig {
                 .contains(
                         "more than we booked",
                         "Deliveries that have failed: 1.",
-                        "Payments: the statement has CNY 88.00, we booked CNY 0.00 without the unfinished deliveries.");
+                        "Payments, without accepted rows and unfinished deliveries: the statement has CNY 88.00, we"
+                                + " booked CNY 0.00.");
         assertThat(discrepancies()).containsExactly("amount-over paid:420001");
     }
 
