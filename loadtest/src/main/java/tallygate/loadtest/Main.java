@@ -27,15 +27,7 @@ public final class Main {
         provider    --url U --secret S --count N [--rate 500] [--plan 1s,2s,4s | wechatpay | alipay | stripe] [--scale 1]
                     [--connections 64] [--seed 1] [--timeout 5s] [--accepted FILE]   retries webhooks until acknowledged
         downstream  [--port 0] [--loops 1] [--answer ok]   simulates a receiver; see PUT /behaviour, GET /sums, GET /events
-        floor       [--port 0] [--loops 1]   HTTP baseline: always responds with 200
-        raw         --url JDBC --user U --password P --table T [--vary COLUMN] [--connections 1] [--batch 64]
-                    [--warmup 2s] [--duration 5s] [--database-pid PID]   database baseline: inserts only
-        raw-saga    --url JDBC --user U --password P [--connections 16] [--warmup 2s] [--duration 5s]
-                    database baseline: the writes of a four-step saga
-        model       [--nodes 4] [--node-cores 2] [--gateway-micros 240] [--database-cores 4] [--row-micros 95] [--commit-micros 135]
-                    [--work-micros 150] [--sync-micros 500] [--round-trip-micros 300] [--batch 256]
-                    predicts throughput and bottleneck for 1, 2, 4 ... gateways on one database
-        Results are one line of JSON. Servers print {"port":…}, and exit when standard input closes.
+        Results are one line of JSON. downstream prints {"port":…}, and exits when standard input closes.
             Any option can be set as TALLYGATE_LOADTEST_NAME in the environment. Use that for passwords and secrets.
         """;
 
@@ -68,10 +60,7 @@ public final class Main {
                 case "drive" -> new DriveCommand(clock, nanos).run(options, out);
                 case "provider" -> ProviderCommand.run(options, out, clock, nanos);
                 case "downstream" -> ServerCommands.downstream(options, out, System.in);
-                case "floor" -> ServerCommands.floor(options, out, System.in);
-                case "raw" -> RawCommand.run(options, out, nanos);
-                case "raw-saga" -> RawSagaCommand.run(options, out, nanos);
-                case "model" -> ModelCommand.run(options, out);
+
                 case "query" -> QueryCommand.run(options, out);
                 default -> throw new Options.UsageException(HELP);
             }

@@ -6,23 +6,11 @@ import java.io.PrintStream;
 import java.util.Map;
 import tallygate.loadtest.downstream.Behaviour;
 import tallygate.loadtest.downstream.Downstream;
-import tallygate.loadtest.floor.FloorHandler;
-import tallygate.loadtest.http.HttpServer;
 import tallygate.loadtest.measure.Json;
 
-/** {@code floor} and {@code downstream}: servers that exit when standard input closes, so that none is orphaned. */
+/** {@code downstream}: a server that exits when standard input closes, so that it is never orphaned. */
 final class ServerCommands {
     private ServerCommands() {}
-
-    static void floor(Options options, PrintStream out, InputStream in) throws Options.UsageException, IOException {
-        int port = options.number("port", 0);
-        int loops = options.number("loops", 1);
-        options.refuseUnknown();
-        try (var server = HttpServer.listen(port, loops, pipeline -> pipeline.addLast(new FloorHandler()))) {
-            out.println(Json.line(Map.of("port", server.port())));
-            awaitEnd(in);
-        }
-    }
 
     static void downstream(Options options, PrintStream out, InputStream in)
             throws Options.UsageException, IOException {

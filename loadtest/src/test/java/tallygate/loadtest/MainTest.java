@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tallygate.loadtest.floor.FloorHandler;
-import tallygate.loadtest.http.HttpServer;
+import tallygate.loadtest.downstream.Behaviour;
+import tallygate.loadtest.downstream.Downstream;
 
 class MainTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -27,8 +27,8 @@ class MainTest {
     @Test
     void drivePrintsResponseCounts(@TempDir Path directory) throws Exception {
         Path accepted = directory.resolve("accepted");
-        try (var floor = HttpServer.listen(0, 1, pipeline -> pipeline.addLast(new FloorHandler()))) {
-            int exit = run("drive --url http://127.0.0.1:" + floor.port() + "/callbacks/s --secret k --count 300"
+        try (var server = new Downstream(0, 1, Behaviour.of("ok"))) {
+            int exit = run("drive --url http://127.0.0.1:" + server.port() + "/callbacks/s --secret k --count 300"
                     + " --connections 8 --accepted " + accepted);
             assertThat(exit).isZero();
         }
@@ -45,8 +45,8 @@ class MainTest {
 
     @Test
     void providerPrintsAttemptCounts() throws Exception {
-        try (var floor = HttpServer.listen(0, 1, pipeline -> pipeline.addLast(new FloorHandler()))) {
-            assertThat(run("provider --url http://127.0.0.1:" + floor.port() + "/x --secret k --count 50 --rate 5000"))
+        try (var server = new Downstream(0, 1, Behaviour.of("ok"))) {
+            assertThat(run("provider --url http://127.0.0.1:" + server.port() + "/x --secret k --count 50 --rate 5000"))
                     .isZero();
         }
         JsonNode result = new ObjectMapper().readTree(out.toByteArray());
@@ -83,7 +83,7 @@ class MainTest {
                 "drive --url http://127.0.0.1:1/x --secret k --typo 1",
                 "drive --url http://127.0.0.1:1/x --secret",
                 "downstream --answer sometimes",
-                "raw --url jdbc:mysql://h/d --user u --table t --batch 0"
+                "query --url jdbc:mysql://h/d --user u"
             })
     void invalidArgumentsExitWithTheUsageCode(String arguments) {
         assertThat(run(arguments)).isEqualTo(64);
@@ -103,10 +103,10 @@ class MainTest {
 
     @Test
     void failedRunExitsWithOneAndPrintsNoResult() {
-        assertThat(run("raw --url jdbc:mysql://127.0.0.1:1/d --user u --table t"))
+        assertThat(run("query --url jdbc:mysql://127.0.0.1:1/d --user u --sql COMMIT"))
                 .isEqualTo(1);
         assertThat(out.size()).isZero();
-        assertThat(err.toString(StandardCharsets.UTF_8)).contains("raw failed");
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("query failed");
     }
 
     private int run(String arguments) {

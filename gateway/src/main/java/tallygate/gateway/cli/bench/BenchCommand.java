@@ -26,7 +26,7 @@ import tallygate.gateway.embedded.EmbeddedException;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.runtime.StoreException;
 
-/** Benchmarks the gateway against the raw capacity of its disk, database and CPUs. */
+/** Measures the throughput and latency of a private gateway. */
 @Command(name = "bench", mixinStandardHelpOptions = true)
 public final class BenchCommand extends BaseCommand implements Callable<Integer> {
     @Option(names = "--json")

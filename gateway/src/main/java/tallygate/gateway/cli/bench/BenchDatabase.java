@@ -16,11 +16,6 @@ record BenchDatabase(String url, String user, String password, OptionalLong pid)
         return tools.run(secrets(), List.of("query", "--url", url, "--user", user, "--sql", sql));
     }
 
-    /** Deletes all tasks. The raw insert baseline starts with an empty table, so the runs compared with it must too. */
-    void empty(LoadTools tools) throws InterruptedException {
-        query(tools, "TRUNCATE TABLE async_task");
-    }
-
     /** The values passed to the load tools in their environment. */
     Map<String, String> secrets() {
         return Map.of("PASSWORD", password);

@@ -7,9 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import tallygate.gateway.cli.support.FileErrors;
 import tallygate.gateway.cli.support.Terminal;
 
@@ -23,7 +23,7 @@ final class BenchPage {
         body{font:15px/1.5 system-ui,sans-serif;max-width:720px;margin:2em auto;padding:0 1em;color:#1c2330;background:#fff}
         h1{font-size:1.4em}h2{font-size:1.1em;margin-top:1.6em}svg{width:100%;height:auto}
         text{font:13px system-ui,sans-serif;fill:#1c2330}.g{fill:#2563a8}.d{fill:#d98324}.o{fill:#8792a5}
-        table{border-collapse:collapse}td{padding:.15em .8em .15em 0;vertical-align:top}li{margin:.3em 0}
+        li{margin:.3em 0}
         @media(prefers-color-scheme:dark){body{color:#dfe5ee;background:#14181f}text{fill:#dfe5ee}}
         """;
 
@@ -74,23 +74,18 @@ final class BenchPage {
         plot(page, message("bench.throughput-per-second"), rates(result));
         plot(page, message("bench.cpu-time-per"), costs(result));
         plot(page, message("bench.latency-s-p"), latencies(result));
-        ratios(page, result);
+        page.append("<p>").append(escaped(BenchText.single(result))).append("</p>");
         list(page, message("bench.advice"), result.advice());
         return page.append("</html>\n").toString();
     }
 
     private static List<Bar> rates(BenchResult result) {
         return List.of(
-                rate(message("bench.raw-durable-inserts"), result.raw().perSecond()),
-                rate(
-                        message("bench.writer-without-http"),
-                        result.writer().rate().perSecond()),
                 rate(label(result.intake()), result.intake().perSecond()),
                 rate(label(result.intakeWide()), result.intakeWide().perSecond()),
                 rate(
                         message("bench.received-and-delivered"),
-                        Math.round(result.through().donePerSecond())),
-                rate(message("bench.claim-and-complete"), result.work().perSecond()));
+                        Math.round(result.through().donePerSecond())));
     }
 
     private static Bar rate(String name, long perSecond) {
@@ -98,15 +93,11 @@ final class BenchPage {
     }
 
     private static String label(BenchResult.Intake intake) {
-        return message("bench.gateway") + ", " + intake.connections();
+        return message("bench.ack-only", intake.connections());
     }
 
     private static List<Bar> costs(BenchResult result) {
         return List.of(
-                cost(
-                        message("bench.raw-durable-inserts"),
-                        result.raw().clientMicros(),
-                        result.raw().databaseMicros()),
                 cost(
                         label(result.intake()),
                         result.intake().gatewayMicros(),
@@ -118,11 +109,7 @@ final class BenchPage {
                 cost(
                         message("bench.received-and-delivered"),
                         result.through().gatewayMicros(),
-                        result.through().databaseMicros()),
-                cost(
-                        message("bench.claim-and-complete"),
-                        result.work().gatewayMicros(),
-                        result.work().databaseMicros()));
+                        result.through().databaseMicros()));
     }
 
     private static Bar cost(String name, double gateway, double database) {
@@ -133,17 +120,9 @@ final class BenchPage {
     }
 
     private static List<Bar> latencies(BenchResult result) {
-        var bars = new ArrayList<Bar>();
-        for (BenchResult.Intake intake : List.of(result.intake(), result.intakeWide())) {
-            bars.add(latency(label(intake), intake.p50Micros(), intake.p99Micros()));
-        }
-        for (PickupBenchmark.Result pickup : result.pickup()) {
-            bars.add(latency(
-                    message("bench.due-to-handler") + ", " + pickup.perSecond() + "/s",
-                    pickup.p50Micros(),
-                    pickup.p99Micros()));
-        }
-        return bars;
+        return Stream.of(result.intake(), result.intakeWide())
+                .map(intake -> latency(label(intake), intake.p50Micros(), intake.p99Micros()))
+                .toList();
     }
 
     private static Bar latency(String name, long p50, long p99) {
@@ -178,18 +157,6 @@ final class BenchPage {
                     Locale.ROOT, "<text x=\"%.1f\" y=\"%d\">%s</text>", x + 6, top + 18, escaped(bar.value())));
         }
         page.append("</svg>");
-    }
-
-    private static void ratios(StringBuilder page, BenchResult result) {
-        page.append("<h2>" + message("bench.ratios") + "</h2><table>");
-        BenchText.ratios(result).forEach((name, ratio) -> row(page, name, ratio));
-        page.append("<tr><td>" + message("bench.duplicates-sent-to") + "</td><td>")
-                .append(result.duplicates().exact() ? message("bench.exact") : message("bench.not-equal"))
-                .append("</td></tr></table>");
-    }
-
-    private static void row(StringBuilder page, String name, double value) {
-        page.append(String.format(Locale.ROOT, "<tr><td>%s</td><td>%.2f</td></tr>", escaped(name), value));
     }
 
     private static void list(StringBuilder page, String title, List<String> lines) {

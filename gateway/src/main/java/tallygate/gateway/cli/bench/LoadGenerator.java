@@ -1,11 +1,7 @@
 package tallygate.gateway.cli.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
@@ -40,17 +36,6 @@ final class LoadGenerator {
         this.seed = seed;
     }
 
-    /** The HTTP baseline: a server that only responds 200. */
-    LoadResult floor(int connections) throws InterruptedException {
-        progress.accept("bare HTTP answers over " + connections + " connections");
-        int loops = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-        try (LoadTools.Server floor = tools.server(List.of("floor", "--loops", Integer.toString(loops)))) {
-            List<String> arguments = timedDrive("http://127.0.0.1:" + floor.port() + "/", connections);
-            arguments.addAll(List.of("--feed", "20000", "--repeat", "true", "--watch", "floor=" + floor.pid()));
-            return LoadResult.of(drive(arguments), "floor");
-        }
-    }
-
     /**
      * Sends Stripe Checkout payments, with refunds and duplicates, as fast as the gateway acknowledges them.
      *
@@ -83,82 +68,17 @@ final class LoadGenerator {
         return amountMinor;
     }
 
-    /**
-     * Sends callbacks to several gateways at once, 30 % of them duplicates.
-     *
-     * @param accepted where the accepted event ids are written
-     */
-    Repeated duplicates(List<BenchGateway> gateways, int count, Path accepted) throws InterruptedException {
-        progress.accept("three in ten callbacks repeated, to two nodes");
-        List<String> arguments = new ArrayList<>(List.of("drive"));
-        gateways.forEach(gateway -> arguments.addAll(List.of("--url", gateway.url())));
-        arguments.addAll(List.of(
-                "--count", Integer.toString(count),
-                "--duplicates", "0.3",
-                "--connections", Integer.toString(plan.connections()),
-                "--accepted", accepted.toString()));
-        LoadResult drive = LoadResult.of(drive(arguments), "gateway");
-        try {
-            return new Repeated(drive, new HashSet<>(Files.readAllLines(accepted)).size());
-        } catch (IOException e) {
-            throw new BenchException("the accepted events could not be read from " + accepted + ": " + e, e);
-        }
-    }
-
-    /** @param events the number of distinct events that were accepted */
-    record Repeated(LoadResult drive, long events) {}
-
-    /** The saga baseline: sagas per second when a plain loop does their writes. */
-    double rawSagas(int connections) throws InterruptedException {
-        progress.accept("the writes of sagas, " + connections + " connections");
-        return tools.run(
-                        database.secrets(),
-                        timed(connections, "raw-saga", "--url", database.url(), "--user", database.user()))
-                .path("perSecond")
-                .asDouble();
-    }
-
-    /** The insert baseline: a plain loop on a copy of the task table. */
-    BenchResult.Raw raw(int connections, int batch) throws InterruptedException {
-        progress.accept("raw inserts, " + connections + " connections × " + batch + " rows");
-        List<String> arguments = timed(
-                connections,
-                "raw",
+    private List<String> timedDrive(String url, int connections) {
+        List<String> arguments = new ArrayList<>(List.of(
+                "drive",
                 "--url",
-                database.url(),
-                "--user",
-                database.user(),
-                "--table",
-                "async_task",
-                "--batch",
-                Integer.toString(batch));
-        database.pid().ifPresent(pid -> arguments.addAll(List.of("--database-pid", Long.toString(pid))));
-        JsonNode raw = tools.run(database.secrets(), arguments);
-        return new BenchResult.Raw(
-                connections,
-                batch,
-                Math.round(raw.path("perSecond").asDouble()),
-                raw.path("databaseMicros").asDouble(),
-                raw.path("clientMicros").asDouble(),
-                raw.path("commitMicros").path("p50").asLong(),
-                raw.path("cpu").path("othersCores").asDouble());
-    }
-
-    /** A tool's command with the options for a timed run. */
-    private List<String> timed(int connections, String... command) {
-        List<String> arguments = new ArrayList<>(List.of(command));
-        arguments.addAll(List.of(
+                url,
                 "--connections",
                 Integer.toString(connections),
                 "--warmup",
                 plan.warmup().toSeconds() + "s",
                 "--duration",
                 plan.window().toSeconds() + "s"));
-        return arguments;
-    }
-
-    private List<String> timedDrive(String url, int connections) {
-        List<String> arguments = timed(connections, "drive", "--url", url);
         database.pid().ifPresent(pid -> arguments.addAll(List.of("--watch", "database=" + pid)));
         return arguments;
     }

@@ -7,25 +7,19 @@ import java.util.List;
 
 /** Collects what went wrong in a run, and what only slowed it down. */
 final class Validity {
+    /** A result gets a caveat if other processes use more cores than this. */
+    private static final double OTHERS_CORES_MAX = 0.3;
+
     private final List<String> reasons = new ArrayList<>();
     private double othersCoresMax;
     private long shed;
 
     void record(String what, LoadResult drive) {
-        recordProblem(what + " at " + drive.connections() + " connections", drive.problem());
-        recordLoad(drive.othersCores(), drive.shed());
-    }
-
-    /** @param problem empty if there was none */
-    void recordProblem(String what, String problem) {
-        if (!problem.isEmpty()) {
-            reasons.add(what + ": " + problem);
+        if (!drive.problem().isEmpty()) {
+            reasons.add(what + " at " + drive.connections() + " connections: " + drive.problem());
         }
-    }
-
-    void recordLoad(double othersCores, long shedCallbacks) {
-        othersCoresMax = Math.max(othersCoresMax, othersCores);
-        shed += shedCallbacks;
+        othersCoresMax = Math.max(othersCoresMax, drive.othersCores());
+        shed += drive.shed();
     }
 
     /** Why the result is not valid; empty if it is. */
@@ -35,7 +29,7 @@ final class Validity {
 
     List<String> caveats(boolean isDatabaseLocal) {
         List<String> caveats = new ArrayList<>();
-        if (othersCoresMax > CpuMeter.OTHERS_CORES_MAX) {
+        if (othersCoresMax > OTHERS_CORES_MAX) {
             caveats.add(message("bench.caveat.shared", othersCoresMax));
         }
         if (shed > 0) {

@@ -31,30 +31,18 @@ class BenchIT {
                 "/intake/perSecond",
                 "/intake/gatewayMicros",
                 "/intake/databaseMicros",
-                "/intake/writerRatio",
-                "/intake/costRatio",
-                "/work/perSecond",
-                "/work/databaseMicros",
-                "/life/handedOver/databaseMicros",
-                "/life/claimed/databaseMicros",
-                "/life/ratio",
+                "/intake/p99Micros",
                 "/intakeWide/perSecond",
-                "/saga/perSecond",
-                "/saga/plainPerSecond",
-                "/saga/ratio",
-                "/saga/guardMicros",
-                "/lone/ratio",
-                "/verify/micros")) {
-            assertThat(result.at(figure).isNumber()).as("%s in %s", figure, out).isTrue();
+                "/through/donePerSecond",
+                "/lone/acknowledgedMicros",
+                "/lone/insertMicros")) {
+            assertThat(result.at(figure).asDouble()).as("%s in %s", figure, out).isPositive();
         }
         assertThat(result.at("/through/receivedMinor").asLong())
                 .isPositive()
                 .isEqualTo(result.at("/through/sentMinor").asLong());
         assertThat(result.at("/intake/connections").asInt()).isEqualTo(64);
-        assertThat(result.at("/duplicates/rows").asLong())
-                .as("rows and what two nodes report as new, in %s", out)
-                .isPositive()
-                .isEqualTo(result.at("/duplicates/reportedNew").asLong());
+
         try (Stream<Path> left = Files.list(directory)) {
             assertThat(left).isEmpty();
         }
