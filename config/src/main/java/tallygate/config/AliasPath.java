@@ -1,9 +1,9 @@
 package tallygate.config;
 
 import java.util.regex.Pattern;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Kind;
 import tallygate.config.key.Kinds;
-import tallygate.config.key.Words;
 import tallygate.config.value.UnfitException;
 
 /** Validates an endpoint's additional path: it must be canonical and outside {@code /callbacks}. */
@@ -13,7 +13,7 @@ final class AliasPath {
     private static final int LENGTH_MAX = 255;
 
     static final Kind<String> KIND =
-            Kinds.text(AliasPath::checked, path -> path, Words.of("alias-path.kind.format"), "^/");
+            Kinds.text(AliasPath::checked, path -> path, BilingualText.of("alias-path.kind.format"), "^/");
 
     private AliasPath() {}
 

@@ -3,11 +3,11 @@ package tallygate.config;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.UnfitException;
 
 /**
@@ -33,7 +33,7 @@ public record AwaitPaymentConfig(Duration within, String amount, String currency
         };
         return Key.of(
                 "await-payment." + name,
-                Kinds.text(parser, text -> text, Words.of("await-payment." + name + ".format"), "^.+$"));
+                Kinds.text(parser, text -> text, BilingualText.of("await-payment." + name + ".format"), "^.+$"));
     }
 
     static Optional<AwaitPaymentConfig> from(Section section) {

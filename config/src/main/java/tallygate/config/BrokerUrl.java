@@ -3,9 +3,9 @@ package tallygate.config;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Kind;
 import tallygate.config.key.Kinds;
-import tallygate.config.key.Words;
 import tallygate.config.value.Secret;
 import tallygate.config.value.UnfitException;
 
@@ -18,7 +18,7 @@ final class BrokerUrl {
         return Kinds.secret(Kinds.text(
                 text -> checked(text, schemes, english),
                 Secret::toString,
-                Words.of("broker-url.format", String.join("://, ", schemes) + "://"),
+                BilingualText.of("broker-url.format", String.join("://, ", schemes) + "://"),
                 "^.+$"));
     }
 

@@ -45,7 +45,7 @@ record CrossChecks(Section root, ServerConfig server) {
     /** An acknowledged task must be committed before a later one with the same business id may run. */
     static List<Conflict> orderingConflicts(ServerConfig server, Map<String, RouteConfig> routes) {
         List<Conflict> conflicts = new ArrayList<>();
-        routes.forEach((name, route) -> route.care()
+        routes.forEach((name, route) -> route.dispatch()
                 .order()
                 .filter(order -> !order.isImplied())
                 .flatMap(order ->

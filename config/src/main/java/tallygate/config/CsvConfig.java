@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.UnfitException;
 
 /**
@@ -79,7 +79,7 @@ public record CsvConfig(
     private static final Key<String> CURRENCY = Key.optional("csv.currency", Kinds.line(3));
     static final Key<Charset> CHARSET = Key.of(
                     "csv.charset",
-                    Kinds.text(CsvConfig::charset, Charset::name, Words.of("csv.charset.format"), "^.+$"))
+                    Kinds.text(CsvConfig::charset, Charset::name, BilingualText.of("csv.charset.format"), "^.+$"))
             .or("UTF-8");
     private static final Key<String> SEPARATOR = Key.of(
                     "csv.separator", Kinds.choice(List.of("comma", "semicolon", "tab", "pipe")))
@@ -102,7 +102,7 @@ public record CsvConfig(
                     TIME));
 
     private static Key<String> column(String name) {
-        return Key.of("csv.column." + name, Kinds.line(200)).orAbsent(Words.of("csv.column.default"));
+        return Key.of("csv.column." + name, Kinds.line(200)).orAbsent(BilingualText.of("csv.column.default"));
     }
 
     private static Key<List<String>> words(String name) {

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.UnfitException;
 
 /**
@@ -26,11 +26,18 @@ public record DatabaseProbeConfig(
         HandlerDatabaseConfig database, String sql, Duration after, Duration timeout, int batch, boolean asksBalance) {
     static final Key<String> SQL = Key.optional(
             "probe.sql",
-            Kinds.text(DatabaseProbeConfig::checkedSql, text -> text, Words.of("probe.sql.format"), "[?]|:payment"));
+            Kinds.text(
+                    DatabaseProbeConfig::checkedSql,
+                    text -> text,
+                    BilingualText.of("probe.sql.format"),
+                    "[?]|:payment"));
     static final Key<String> BALANCE_SQL = Key.optional(
             "probe.balance-sql",
             Kinds.text(
-                    DatabaseProbeConfig::checkedBalanceSql, text -> text, Words.of("probe.balance-sql.format"), "[?]"));
+                    DatabaseProbeConfig::checkedBalanceSql,
+                    text -> text,
+                    BilingualText.of("probe.balance-sql.format"),
+                    "[?]"));
     static final Group.Branch DATABASE = Group.Branch.one("database", HandlerDatabaseConfig.OF_PROBE);
 
     /** Finds the parameters, and the quoted text and comments in which they mean nothing. */

@@ -7,11 +7,11 @@ import java.time.format.DateTimeParseException;
 import java.time.temporal.Temporal;
 import java.util.List;
 import java.util.Optional;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.Cidr;
 import tallygate.config.value.Size;
 import tallygate.config.value.UnfitException;
@@ -56,7 +56,7 @@ public record EndpointConfig(
             Kinds.text(
                     EndpointConfig::parseOpening,
                     Temporal::toString,
-                    Words.of("endpoint.opened.format"),
+                    BilingualText.of("endpoint.opened.format"),
                     "^[0-9]{4}-[0-9]{2}-[0-9]{2}([T ].+)?$"));
     private static final Key<String> PATH = Key.optional("endpoint.path", AliasPath.KIND);
     private static final Key<String> ROUTE = Key.of("endpoint.route", Kinds.name());
@@ -71,7 +71,7 @@ public record EndpointConfig(
             Key.optional("endpoint.replay-window", Kinds.duration("1s", "30d"));
 
     private static final Key<Size> BODY_BYTES_MAX = Key.of("endpoint.body-bytes-max", Kinds.size("1KiB", "1GiB"))
-            .orAbsent(Words.same("server.callbacks.limits.body-bytes-max"));
+            .orAbsent(BilingualText.same("server.callbacks.limits.body-bytes-max"));
 
     static final Group GROUP = Group.of(
                     "endpoints[]",

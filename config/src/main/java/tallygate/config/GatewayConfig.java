@@ -7,11 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.source.Problems;
 
 /**
@@ -41,7 +41,7 @@ public record GatewayConfig(
         Optional<TracingConfig> tracing,
         OutboundConfig outbound) {
     private static final Key<Path> DATA_DIR = Key.of(
-                    "gateway.data-dir", Kinds.path(Words.of("gateway.data-dir.format")))
+                    "gateway.data-dir", Kinds.path(BilingualText.of("gateway.data-dir.format")))
             .or("./data")
             .atRestart()
             .ofNode();

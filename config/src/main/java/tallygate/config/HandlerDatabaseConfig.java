@@ -2,11 +2,11 @@ package tallygate.config;
 
 import java.net.URL;
 import java.util.Optional;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.Secret;
 import tallygate.config.value.UnfitException;
 
@@ -22,7 +22,7 @@ public record HandlerDatabaseConfig(
             Kinds.secret(Kinds.text(
                     HandlerDatabaseConfig::checkedUrl,
                     Secret::toString,
-                    Words.of("handler-database.url.format"),
+                    BilingualText.of("handler-database.url.format"),
                     "^.+$")));
     private static final Key<String> USERNAME = Key.optional("handler-database.username", Kinds.line(128));
     private static final Key<Secret> PASSWORD = Key.optional("handler-database.password", Kinds.secretOrEmpty());

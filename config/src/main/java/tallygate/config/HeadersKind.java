@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Kind;
 import tallygate.config.key.Kinds;
-import tallygate.config.key.Words;
 import tallygate.config.source.Node;
 import tallygate.config.source.Paths;
 import tallygate.config.source.Problems;
@@ -24,7 +24,7 @@ record HeadersKind() implements Kind<Map<String, Secret>> {
             Pattern.CASE_INSENSITIVE);
 
     static final Kind<Secret> VALUE = Kinds.secret(
-            Kinds.text(HeadersKind::value, Secret::toString, Words.of("headers-kind.value.format"), "^.+$"));
+            Kinds.text(HeadersKind::value, Secret::toString, BilingualText.of("headers-kind.value.format"), "^.+$"));
 
     private static Secret value(String text) {
         if (!text.matches("[ -~]{1,8192}")) {
@@ -61,8 +61,8 @@ record HeadersKind() implements Kind<Map<String, Secret>> {
     }
 
     @Override
-    public Words allowed() {
-        return Words.of("headers-kind.allowed.format");
+    public BilingualText allowed() {
+        return BilingualText.of("headers-kind.allowed.format");
     }
 
     @Override

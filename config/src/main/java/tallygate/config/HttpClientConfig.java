@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.Secret;
 
 /**
@@ -34,7 +34,7 @@ public record HttpClientConfig(Map<String, Secret> headers, Optional<Secret> pro
 
     static final Key<Map<String, Secret>> HEADERS = Key.optional("http-client.headers", new HeadersKind());
     static final Key<Secret> PROXY =
-            Key.of("http-client.proxy", BrokerUrl.kind(List.of("http"))).orAbsent(Words.same("outbound.proxy"));
+            Key.of("http-client.proxy", BrokerUrl.kind(List.of("http"))).orAbsent(BilingualText.same("outbound.proxy"));
     private static final Key<String> USERNAME = Key.optional("http-client.username", Kinds.line(255));
     private static final Key<Secret> PASSWORD = Key.optional("http-client.password", Kinds.secretOrEmpty());
     private static final Key<Secret> BEARER = Key.optional("http-client.bearer", HeadersKind.VALUE);

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Kind;
 import tallygate.config.key.Kinds;
-import tallygate.config.key.Words;
 import tallygate.config.value.UnfitException;
 
 /**
@@ -53,7 +53,7 @@ record JdbcUrl(String text, List<String> ignored) {
     private static final List<String> CREDENTIALS = List.of("user", "password", "password1", "password2", "password3");
 
     static final Kind<JdbcUrl> KIND = Kinds.shownInPart(
-            Kinds.text(JdbcUrl::parse, JdbcUrl::text, Words.of("jdbc-url.kind.format"), "^jdbc:mysql://.+/.+$"),
+            Kinds.text(JdbcUrl::parse, JdbcUrl::text, BilingualText.of("jdbc-url.kind.format"), "^jdbc:mysql://.+/.+$"),
             // Even an invalid URL may contain a password.
             text -> text.replaceAll("//[^/]*@", "//***@").replaceAll("\\?.*", "?…"));
 

@@ -4,11 +4,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 
 /**
  * Publishes tasks to Kafka.
@@ -23,7 +23,7 @@ public record KafkaHandlerConfig(
     private static final Key<String> TOPIC = Key.of("kafka-handler.topic", Kinds.nonBlank(200));
     static final Key<Path> CLIENT = Key.optional(
             "kafka-handler.client-properties",
-            Kinds.text(Path::of, Path::toString, Words.of("kafka-handler.client-properties.format"), "^.+$"));
+            Kinds.text(Path::of, Path::toString, BilingualText.of("kafka-handler.client-properties.format"), "^.+$"));
     private static final Key<Duration> TIMEOUT =
             Key.of("kafka-handler.timeout", Kinds.duration("1s", "2m")).or("10s");
 

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.Secret;
 import tallygate.config.value.UnfitException;
 
@@ -35,7 +35,7 @@ public record LocalHandlerConfig(
             Kinds.text(
                     LocalHandlerConfig::checkedClassName,
                     text -> text,
-                    Words.of("local-handler.class.format"),
+                    BilingualText.of("local-handler.class.format"),
                     "^\\S+$"));
     private static final Key<String> NAME = Key.optional("local-handler.name", Kinds.lineOrEmpty(1_000));
     private static final Key<Map<String, Secret>> SETTINGS = Key.optional("local-handler.settings", new SettingsKind());

@@ -4,11 +4,11 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.Secret;
 
 /**
@@ -93,7 +93,7 @@ public record OidcConfig(
     }
 
     private static Key<List<String>> groups(String role) {
-        return Key.of(role + "-groups", Kinds.list(Kinds.line(255), 0, 100), Words.of("oidc.groups", role))
+        return Key.of(role + "-groups", Kinds.list(Kinds.line(255), 0, 100), BilingualText.of("oidc.groups", role))
                 .or("[]")
                 .atRestart();
     }

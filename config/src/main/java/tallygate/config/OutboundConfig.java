@@ -3,11 +3,11 @@ package tallygate.config;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.Secret;
 import tallygate.config.value.UnfitException;
 
@@ -20,7 +20,11 @@ public record OutboundConfig(Optional<Secret> proxy, List<String> noProxy, Optio
     private static final Key<List<String>> NO_PROXY = Key.optional(
                     "outbound.no-proxy",
                     Kinds.list(
-                            Kinds.text(OutboundConfig::host, host -> host, Words.of("outbound.no-proxy.format"), HOST),
+                            Kinds.text(
+                                    OutboundConfig::host,
+                                    host -> host,
+                                    BilingualText.of("outbound.no-proxy.format"),
+                                    HOST),
                             0,
                             200))
             .atRestart();

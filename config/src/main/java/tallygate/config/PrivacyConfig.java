@@ -6,11 +6,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.Secret;
 import tallygate.config.value.UnfitException;
 
@@ -32,7 +32,7 @@ public record PrivacyConfig(List<PayloadKey> keys, Optional<Path> auditHeads) {
         private static final Key<Secret> KEY = Key.of(
                         "privacy.key",
                         Kinds.secret(Kinds.text(
-                                PayloadKey::parse, Secret::toString, Words.of("privacy.key.format"), "^.+$")))
+                                PayloadKey::parse, Secret::toString, BilingualText.of("privacy.key.format"), "^.+$")))
                 .atRestart();
 
         static final Group GROUP = Group.of("privacy.keys[]", "privacy.payload-key.section", ID, KEY);
@@ -62,8 +62,8 @@ public record PrivacyConfig(List<PayloadKey> keys, Optional<Path> auditHeads) {
     }
 
     private static final Key<Path> AUDIT_HEADS = Key.of(
-                    "privacy.audit-heads", Kinds.path(Words.of("privacy.audit-heads.format")))
-            .orAbsent(Words.same("DATA-DIR/audit-heads.jsonl"))
+                    "privacy.audit-heads", Kinds.path(BilingualText.of("privacy.audit-heads.format")))
+            .orAbsent(BilingualText.same("DATA-DIR/audit-heads.jsonl"))
             .atRestart()
             .ofNode();
 

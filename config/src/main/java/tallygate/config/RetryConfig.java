@@ -3,11 +3,11 @@ package tallygate.config;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.Jitter;
 
 /**
@@ -29,7 +29,7 @@ public record RetryConfig(
 
     private static final Key<List<Duration>> SCHEDULE = Key.of(
                     "schedule", BackoffReader.SCHEDULE.kind(), BackoffReader.SCHEDULE.words())
-            .orAbsent(Words.of("retry.schedule.default"));
+            .orAbsent(BilingualText.of("retry.schedule.default"));
 
     private static final Key<Jitter> JITTER =
             Key.of("retry.jitter", Kinds.jitter()).or("20%");

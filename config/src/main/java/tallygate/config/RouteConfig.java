@@ -26,7 +26,7 @@ import tallygate.config.value.DurationText;
  * @param selectWait how long a payment waits for an event with the fields that {@code select} reads
  * @param orderWait how long a money effect without an order waits for another event to name one
  * @param siblingWait the same where another event usually does name it
- * @param care priority, circuit breaker, ordering and probes
+ * @param dispatch priority, circuit breaker, ordering and probes
  * @param bizTypes overrides by business type
  */
 public record RouteConfig(
@@ -42,7 +42,7 @@ public record RouteConfig(
         Duration selectWait,
         Duration orderWait,
         Duration siblingWait,
-        CareConfig care,
+        DispatchConfig dispatch,
         RetryConfig retry,
         EarlyConfig early,
         Map<String, BizTypeConfig> bizTypes) {
@@ -87,13 +87,13 @@ public record RouteConfig(
                     SELECT,
                     SELECT_WAIT,
                     ORDER_WAIT)
-            .plus(CareConfig.KEYS)
+            .plus(DispatchConfig.KEYS)
             .with(
                     HandlerConfig.branch(),
                     Group.Branch.one("retry", RetryConfig.GROUP),
                     Group.Branch.one("early", EarlyConfig.GROUP),
                     Group.Branch.map("biz-types", BIZ_TYPE))
-            .with(CareConfig.BRANCHES)
+            .with(DispatchConfig.BRANCHES)
             .hint("deadline", "write retry: { deadline: … } or early: { deadline: … }");
 
     public RouteConfig {
@@ -152,7 +152,7 @@ public record RouteConfig(
         boolean isSaga = handler.filter(sagas::isStartedBy).isPresent();
         Duration orderWait = section.optional(ORDER_WAIT, () -> isSaga ? SAGA_ORDER_WAIT : Duration.ZERO);
         Duration siblingWait = isSaga ? orderWait : section.optional(ORDER_WAIT).orElse(SIBLING_WAIT);
-        CareConfig care = CareConfig.from(section, isPlugin, handler.flatMap(RouteConfig::databaseOf));
+        DispatchConfig dispatch = DispatchConfig.from(section, isPlugin, handler.flatMap(RouteConfig::databaseOf));
         RetryConfig retry = section.one("retry", RetryConfig::from);
         EarlyConfig early = section.one("early", EarlyConfig::from);
         Map<String, BizTypeConfig> bizTypes =
@@ -171,7 +171,7 @@ public record RouteConfig(
                         selectWait,
                         orderWait,
                         siblingWait,
-                        care,
+                        dispatch,
                         retry,
                         early,
                         bizTypes)),

@@ -7,12 +7,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kind;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.UnfitException;
 
 /**
@@ -31,7 +31,7 @@ public record SagasConfig(
     private static final Kind<LocalTime> TIME_OF_DAY = Kinds.text(
             SagasConfig::timeOfDay,
             LocalTime::toString,
-            Words.of("sagas.time-of-day.format"),
+            BilingualText.of("sagas.time-of-day.format"),
             "^[0-2][0-9]:[0-5][0-9]$");
     private static final Key<List<LocalTime>> REPORT_AT =
             Key.of("sagas.report-at", Kinds.list(TIME_OF_DAY, 1, 24)).or("[\"01:00\", \"13:00\"]");

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Kind;
 import tallygate.config.key.Kinds;
-import tallygate.config.key.Words;
 import tallygate.config.source.Node;
 import tallygate.config.source.Origin;
 import tallygate.config.source.Problems;
@@ -51,8 +51,8 @@ record ScheduleKind(Kind<List<Duration>> list) implements Kind<List<Duration>> {
     }
 
     @Override
-    public Words allowed() {
-        return Words.of("schedule-kind.allowed.format", NAME, list.allowed());
+    public BilingualText allowed() {
+        return BilingualText.of("schedule-kind.allowed.format", NAME, list.allowed());
     }
 
     @Override

@@ -4,9 +4,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Kind;
 import tallygate.config.key.Kinds;
-import tallygate.config.key.Words;
 import tallygate.config.source.Node;
 import tallygate.config.source.Paths;
 import tallygate.config.source.Problems;
@@ -34,8 +34,8 @@ record SettingsKind() implements Kind<Map<String, Secret>> {
     }
 
     @Override
-    public Words allowed() {
-        return Words.of("local-handler.settings.format");
+    public BilingualText allowed() {
+        return BilingualText.of("local-handler.settings.format");
     }
 
     @Override

@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.UnfitException;
 
 /**
@@ -97,7 +97,7 @@ public record StatementConfig(
             Key.optional("statement.merchants", Kinds.list(Kinds.line(100), 0, 100));
     private static final Key<ZoneId> ZONE = Key.optional(
             "statement.zone",
-            Kinds.text(StatementConfig::zone, ZoneId::getId, Words.of("statement.zone.format"), "^.+$"));
+            Kinds.text(StatementConfig::zone, ZoneId::getId, BilingualText.of("statement.zone.format"), "^.+$"));
     private static final Key<Integer> POOL_BILLS = Key.optional("statement.pool-bills", Kinds.integer(1, 60));
     private static final Key<String> ORDER_PREFIX = Key.optional("statement.order-prefix", Kinds.line(60));
     private static final Key<Recover> RECOVER =
@@ -106,7 +106,7 @@ public record StatementConfig(
             Key.of("statement.recover-max", Kinds.integer(0, 100_000)).or("100");
     private static final Key<Path> FOLDER = Key.optional(
             "statement.folder",
-            Kinds.text(StatementConfig::folder, Path::toString, Words.of("statement.folder.format"), "^.+$"));
+            Kinds.text(StatementConfig::folder, Path::toString, BilingualText.of("statement.folder.format"), "^.+$"));
 
     private static final Key<String> FETCH = Key.optional("statement.fetch", Kinds.choice(List.of("on", "off")));
     private static final Key<Duration> FETCH_AFTER = Key.optional("statement.fetch-after", Kinds.duration("0s", "3d"));
@@ -119,7 +119,7 @@ public record StatementConfig(
             Kinds.text(
                     StatementConfig::percent,
                     text -> text,
-                    Words.of("statement.fee-percent.format"),
+                    BilingualText.of("statement.fee-percent.format"),
                     "^[0-9]{1,2}(\\.[0-9]{1,4})?$"));
     private static final Key<Integer> FEE_FIXED =
             Key.of("statement.fee-fixed", Kinds.integer(0, 1_000_000)).or("0");
@@ -140,7 +140,7 @@ public record StatementConfig(
 
     private static final List<Key<String>> JOURNAL = Stream.of(
                     "balance", "bank", "sales", "refunds", "disputes", "fees", "other")
-            .map(role -> Key.of("journal." + role, Kinds.line(100)).orAbsent(Words.of("journal.default")))
+            .map(role -> Key.of("journal." + role, Kinds.line(100)).orAbsent(BilingualText.of("journal.default")))
             .toList();
 
     static final Group GROUP = Group.of(

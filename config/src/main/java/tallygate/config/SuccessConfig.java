@@ -1,11 +1,11 @@
 package tallygate.config;
 
 import java.util.Optional;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.StatusSet;
 
 /**
@@ -25,8 +25,8 @@ public record SuccessConfig(StatusSet status, Optional<String> body, Optional<Ht
     private static final Key<StatusSet> STATUS =
             Key.of("success.status", Kinds.statuses()).or("[2xx]");
     private static final Key<String> BODY = Key.optional("success.body", Kinds.lineOrEmpty(1000));
-    private static final Key<HtmlPage> HTML_PAGE =
-            Key.of("success.html-page", Kinds.choice(HtmlPage.class)).orAbsent(Words.of("success.html-page.default"));
+    private static final Key<HtmlPage> HTML_PAGE = Key.of("success.html-page", Kinds.choice(HtmlPage.class))
+            .orAbsent(BilingualText.of("success.html-page.default"));
 
     static final Group GROUP = Group.of("success-when", "success.section", STATUS, BODY, HTML_PAGE);
 

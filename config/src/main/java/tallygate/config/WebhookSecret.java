@@ -2,11 +2,11 @@ package tallygate.config;
 
 import java.util.Base64;
 import java.util.List;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kind;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.Secret;
 import tallygate.config.value.UnfitException;
 
@@ -21,7 +21,7 @@ final class WebhookSecret {
     static final Kind<Secret> KIND = Kinds.secret(Kinds.text(
             text -> text.equals(NONE) ? new Secret(NONE) : parse(text),
             Secret::toString,
-            Words.of("webhook-secret.kind.format", BYTES_MIN, BYTES_MAX),
+            BilingualText.of("webhook-secret.kind.format", BYTES_MIN, BYTES_MAX),
             "^.+$"));
 
     private WebhookSecret() {}

@@ -13,10 +13,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tallygate.config.key.BilingualText;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Reload;
-import tallygate.config.key.Words;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 
@@ -229,11 +229,11 @@ final class ReferencePage {
         return switch (key.fallback()) {
             case Key.Fallback.Required _ -> messages.get("required");
             case Key.Fallback.Value(String text) -> "`" + text + "`";
-            case Key.Fallback.Absent(Words note) -> translate(note);
+            case Key.Fallback.Absent(BilingualText note) -> translate(note);
         };
     }
 
-    private String translate(Words words) {
+    private String translate(BilingualText words) {
         return language == Language.CHINESE ? words.chinese() : words.english();
     }
 

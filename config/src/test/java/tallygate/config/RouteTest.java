@@ -209,7 +209,7 @@ class RouteTest {
         RouteConfig route = original("", "");
         assertThat(route.handler().longestCall()).hasSeconds(30);
         assertThat(route.concurrency()).isEqualTo(4);
-        assertThat(route.care().order())
+        assertThat(route.dispatch().order())
                 .contains(new OrderConfig(Duration.ZERO, OrderConfig.WhenFailed.GO_ON, OrderConfig.By.PAYMENT, true));
     }
 
@@ -218,9 +218,9 @@ class RouteTest {
         RouteConfig route = original("concurrency: 20, order: { by: none },", "timeout: 2s,");
         assertThat(route.handler().longestCall()).hasSeconds(2);
         assertThat(route.concurrency()).isEqualTo(20);
-        assertThat(route.care().order()).isEmpty();
+        assertThat(route.dispatch().order()).isEmpty();
         assertThat(original("run-max: 10s,", "").handler().longestCall()).hasSeconds(10);
-        assertThat(original("order: { settle: 9s },", "").care().order())
+        assertThat(original("order: { settle: 9s },", "").dispatch().order())
                 .contains(new OrderConfig(
                         Duration.ofSeconds(9), OrderConfig.WhenFailed.WAIT, OrderConfig.By.PAYMENT, false));
     }
@@ -228,13 +228,17 @@ class RouteTest {
     @Test
     void orderingRequiresSettleAboveTheResponseDeadline() {
         String route = "routes: { r: { " + LOG + "order: %s } }";
-        assertThat(Yaml.config(route.formatted("{}")).routes().get("r").care().order())
+        assertThat(Yaml.config(route.formatted("{}"))
+                        .routes()
+                        .get("r")
+                        .dispatch()
+                        .order())
                 .contains(new OrderConfig(
                         Duration.ofSeconds(4), OrderConfig.WhenFailed.WAIT, OrderConfig.By.ORDER, false));
         assertThat(Yaml.config(route.formatted("{ settle: 10s, when-failed: go-on }"))
                         .routes()
                         .get("r")
-                        .care()
+                        .dispatch()
                         .order())
                 .contains(new OrderConfig(
                         Duration.ofSeconds(10), OrderConfig.WhenFailed.GO_ON, OrderConfig.By.ORDER, false));

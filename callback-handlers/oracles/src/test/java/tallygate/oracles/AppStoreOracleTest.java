@@ -38,8 +38,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.Credentials.Value.Text;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.RawRequest;
 
 /** Apple's app-store-server-library and the gateway must accept and reject the same notifications. */
@@ -184,7 +184,7 @@ class AppStoreOracleTest {
     private Optional<PaymentEvent> delivered(String signed) {
         byte[] body = ("{\"signedPayload\":\"" + signed + "\"}").getBytes(UTF_8);
         var request = new RawRequest("POST", "https", "h", "/callbacks/shop", List.of(), body, "");
-        return endpoint.provider().judge(request, Optional.of(NOW)) instanceof Judgement.Genuine genuine
+        return endpoint.provider().judge(request, Optional.of(NOW)) instanceof VerificationResult.Genuine genuine
                 ? Optional.of(genuine.events().getFirst())
                         .filter(event -> event.hold().isEmpty())
                 : Optional.empty();

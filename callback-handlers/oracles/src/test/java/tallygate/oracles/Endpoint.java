@@ -9,8 +9,8 @@ import java.util.OptionalLong;
 import tallygate.callback.provider.Binding;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.Credentials;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
@@ -46,7 +46,7 @@ record Endpoint(BoundProvider provider) {
                 List.of(headers),
                 body.getBytes(StandardCharsets.UTF_8),
                 "");
-        return provider.judge(request, Optional.of(at)) instanceof Judgement.Genuine;
+        return provider.judge(request, Optional.of(at)) instanceof VerificationResult.Genuine;
     }
 
     static String body(RawRequest request) {

@@ -84,7 +84,7 @@ class KafkaTest {
     private Handler handler(KafkaConfig config) {
         LateResults book = (task, _, _) -> {
             late.add(task);
-            return LateResults.Taken.APPLIED;
+            return LateResults.Settlement.APPLIED;
         };
         return Handlers.of(
                 config,

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.Header;
 import tallygate.signature.Hmac;
 import tallygate.signature.RawRequest;
@@ -47,7 +47,7 @@ class MercadoPagoOracleTest {
                 ("{\"id\":1,\"type\":\"payment\",\"action\":\"payment.updated\",\"data\":{\"id\":\"" + dataId + "\"}}")
                         .getBytes(StandardCharsets.UTF_8),
                 "");
-        return endpoint.provider().judge(request, Optional.of(now)) instanceof Judgement.Genuine;
+        return endpoint.provider().judge(request, Optional.of(now)) instanceof VerificationResult.Genuine;
     }
 
     private static String signed(String dataId, String requestId) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.callback.provider.Credentials.Value;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.Header;
 import tallygate.signature.Hmac;
 import tallygate.signature.RawRequest;
@@ -73,7 +73,7 @@ class SquareOracleTest {
                 .isTrue();
         Endpoint proxied = Endpoint.with(
                 "square", Map.of("secrets", new Value.Text(KEY), "public-url", new Value.Text(registered)));
-        assertThat(proxied.provider().judge(request, Optional.of(now))).isInstanceOf(Judgement.Genuine.class);
-        assertThat(endpoint.provider().judge(request, Optional.of(now))).isInstanceOf(Judgement.Refused.class);
+        assertThat(proxied.provider().judge(request, Optional.of(now))).isInstanceOf(VerificationResult.Genuine.class);
+        assertThat(endpoint.provider().judge(request, Optional.of(now))).isInstanceOf(VerificationResult.Refused.class);
     }
 }

@@ -68,7 +68,7 @@ class SvixOracleTest {
                 isTaken = false;
             }
             boolean isTakenHere = endpoint.provider().judge(made, java.util.Optional.of(now))
-                    instanceof tallygate.callback.provider.Judgement.Genuine;
+                    instanceof tallygate.callback.provider.VerificationResult.Genuine;
             assertThat(isTakenHere).as("%d s", offset).isEqualTo(isTaken).isEqualTo(Math.abs(offset) < 300);
         }
     }

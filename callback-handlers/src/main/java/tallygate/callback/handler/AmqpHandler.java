@@ -35,7 +35,7 @@ final class AmqpHandler implements Handler {
     public Outcome handle(Delivery delivery) throws InterruptedException {
         try (AwaitedResults.PendingResult awaited = results.await(delivery)) {
             String token = token(delivery);
-            return switch (queue.send(properties(delivery, token), Envelope.of(delivery, token))) {
+            return switch (queue.send(properties(delivery, token), EnvelopeJson.of(delivery, token))) {
                 case AmqpQueue.Sent.Confirmed _ -> awaited.afterPublishing(config.doneWhen(), "published");
                 case AmqpQueue.Sent.Away(Sentence why) ->
                     new Outcome.Retry(

@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.Sentence;
-import tallygate.callback.outbound.Called;
+import tallygate.callback.outbound.CallResult;
 import tallygate.callback.outbound.ClientOptions;
 import tallygate.callback.outbound.HttpCall;
 import tallygate.callback.outbound.HttpCalls;
@@ -61,12 +61,12 @@ final class AmqpManagement implements AutoCloseable {
     Map<String, Double> unacknowledged() {
         try {
             return switch (calls.call(request)) {
-                case Called.Answered response when response.status() == 200 -> read(response.body());
-                case Called.Answered response ->
+                case CallResult.Answered response when response.status() == 200 -> read(response.body());
+                case CallResult.Answered response ->
                     unavailable("HTTP " + response.status()
                             + response.redirectNote().english());
-                case Called.NotSent(Sentence why, boolean _) -> unavailable(why.english());
-                case Called.NoAnswer(Sentence why) -> unavailable(why.english());
+                case CallResult.NotSent(Sentence why, boolean _) -> unavailable(why.english());
+                case CallResult.NoAnswer(Sentence why) -> unavailable(why.english());
             };
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

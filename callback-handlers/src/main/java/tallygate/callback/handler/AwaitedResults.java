@@ -181,7 +181,7 @@ final class AwaitedResults implements ResultSink {
             again.set(i, !accept(messages.get(i), result -> unawaited.put(position, result)));
         }
         if (!unawaited.isEmpty()) {
-            Iterator<LateResults.Taken> taken =
+            Iterator<LateResults.Settlement> taken =
                     late.settleAll(List.copyOf(unawaited.values())).iterator();
             unawaited.forEach((position, result) -> again.set(position, !isFinal(result.taskId(), taken.next())));
             if (unawaited.size() >= LINGER_BATCH_MIN && unawaited.size() < LINGER_BATCH_MAX) {
@@ -232,7 +232,7 @@ final class AwaitedResults implements ResultSink {
         };
     }
 
-    private boolean isFinal(long taskId, LateResults.Taken taken) {
+    private boolean isFinal(long taskId, LateResults.Settlement taken) {
         return switch (taken) {
             case APPLIED -> true;
             case NOT_OURS -> {

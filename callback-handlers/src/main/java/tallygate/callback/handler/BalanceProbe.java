@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import tallygate.callback.Answer;
 import tallygate.callback.Sentence;
 
 /** An outcome probe that can ask for the balances of orders. */

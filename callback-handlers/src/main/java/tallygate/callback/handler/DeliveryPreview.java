@@ -14,7 +14,7 @@ public final class DeliveryPreview {
 
     /** @throws IllegalArgumentException if the expression fails */
     public static byte[] body(Delivery delivery, Optional<BodyExpression> expression) {
-        return expression.map(body -> body.apply(delivery)).orElseGet(() -> Envelope.of(delivery));
+        return expression.map(body -> body.apply(delivery)).orElseGet(() -> EnvelopeJson.of(delivery));
     }
 
     /**

@@ -36,7 +36,7 @@ final class EnvelopeQueries {
 
     static JsonValue input(Delivery delivery) throws UnreadableException {
         SequencedMap<String, JsonValue> input =
-                new LinkedHashMap<>(JsonReader.read(Envelope.of(delivery)).members());
+                new LinkedHashMap<>(JsonReader.read(EnvelopeJson.of(delivery)).members());
         if (input.get("payload") instanceof JsonValue.Text(String text)) {
             input.put("payload", fields(text));
         }

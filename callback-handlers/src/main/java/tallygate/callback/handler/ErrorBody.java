@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import tallygate.callback.Sentence;
-import tallygate.callback.outbound.Called;
+import tallygate.callback.outbound.CallResult;
 
 /**
  * Recognises an error that an application reports in the body of a 2xx response: {@code {"code":500,"msg":"…"}}, or a
@@ -45,7 +45,7 @@ public final class ErrorBody {
     private ErrorBody() {}
 
     /** Names a field that suggests an error but does not prove one, such as {@code code -1}. */
-    static Optional<String> doubt(Called.Answered answer) {
+    static Optional<String> doubt(CallResult.Answered answer) {
         return mayReportError(answer.body()) ? doubtfulField(ResponseClassifier.trimmedBody(answer)) : Optional.empty();
     }
 
@@ -92,7 +92,7 @@ public final class ErrorBody {
      * exception's often is. Parsing stops once both fields are seen, so a stack trace that runs past the size limit
      * hides nothing.
      */
-    public static Optional<Sentence> describe(Called.Answered answer) {
+    public static Optional<Sentence> describe(CallResult.Answered answer) {
         if (!mayReportError(answer.body())) {
             return Optional.empty();
         }
@@ -128,7 +128,7 @@ public final class ErrorBody {
         }
     }
 
-    private static Sentence reports(Called.Answered answer, String code) {
+    private static Sentence reports(CallResult.Answered answer, String code) {
         return Sentence.of("outcome.error-body", ResponseClassifier.describe(answer), withAdvice(code));
     }
 

@@ -106,9 +106,9 @@ final class ExpressionCheck {
         } else if (scope == Scope.PAYLOAD) {
             envelopeFields.add("payload." + name);
         }
-        if (scope == Scope.ENVELOPE && !Envelope.FIELDS.contains(name)) {
+        if (scope == Scope.ENVELOPE && !EnvelopeJson.FIELDS.contains(name)) {
             unknownFields.add(name);
-        } else if (scope == Scope.EFFECT && !Envelope.EFFECT_FIELDS.contains(name)) {
+        } else if (scope == Scope.EFFECT && !EnvelopeJson.EFFECT_FIELDS.contains(name)) {
             unknownFields.add("effect." + name);
         }
         return switch (scope == Scope.ENVELOPE ? name : "") {

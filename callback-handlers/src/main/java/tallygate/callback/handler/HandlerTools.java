@@ -40,7 +40,7 @@ public record HandlerTools(
                 clock,
                 nanos,
                 dice,
-                (_, _, _) -> LateResults.Taken.NOT_OURS,
+                (_, _, _) -> LateResults.Settlement.NOT_OURS,
                 ResultTokens.ofThisProcess(),
                 1,
                 ClientOptions.DEFAULT);

@@ -17,7 +17,7 @@ import tallygate.callback.Delivery;
 import tallygate.callback.FailedCall;
 import tallygate.callback.Outcome;
 import tallygate.callback.Sentence;
-import tallygate.callback.outbound.Called;
+import tallygate.callback.outbound.CallResult;
 import tallygate.callback.outbound.HttpCall;
 import tallygate.callback.outbound.HttpCalls;
 import tallygate.callback.outbound.HttpTarget;
@@ -36,7 +36,7 @@ final class HttpHandler implements NonBlockingHandler {
     private final ResponseClassifier classifier;
     private final StatusUrls statusUrls;
     private final HttpCalls calls;
-    private final Consumer<Called.Answered> observer;
+    private final Consumer<CallResult.Answered> observer;
 
     HttpHandler(HttpConfig config, HandlerTools tools) {
         this(config, tools, _ -> {});
@@ -49,7 +49,7 @@ final class HttpHandler implements NonBlockingHandler {
     }
 
     /** @param observer sees every response */
-    HttpHandler(HttpConfig config, HandlerTools tools, Consumer<Called.Answered> observer) {
+    HttpHandler(HttpConfig config, HandlerTools tools, Consumer<CallResult.Answered> observer) {
         this.observer = observer;
         this.config = config;
         this.target = HttpTarget.of(config.url());
@@ -95,7 +95,7 @@ final class HttpHandler implements NonBlockingHandler {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         long started = tools.nanos().getAsLong();
-        return calls.tryCall(() -> post(delivery, Envelope.of(delivery)), cancelled)
+        return calls.tryCall(() -> post(delivery, EnvelopeJson.of(delivery)), cancelled)
                 .thenApply(called -> called.map(result -> outcome(
                         result,
                         answer -> classifyEnvelopeResponse(delivery, answer, false, success(onFailedCall)),
@@ -164,7 +164,7 @@ final class HttpHandler implements NonBlockingHandler {
         return send(post(delivery, body), answer -> classifyEnvelopeResponse(delivery, answer, false, success));
     }
 
-    private Outcome send(HttpCall call, Function<Called.Answered, Outcome> classifier) throws InterruptedException {
+    private Outcome send(HttpCall call, Function<CallResult.Answered, Outcome> classifier) throws InterruptedException {
         long started = tools.nanos().getAsLong();
         return outcome(
                 calls.call(call),
@@ -181,33 +181,33 @@ final class HttpHandler implements NonBlockingHandler {
      * @param sent the request's headers, whose credentials are removed from the report
      */
     private Outcome outcome(
-            Called result,
-            Function<Called.Answered, Outcome> classifier,
+            CallResult result,
+            Function<CallResult.Answered, Outcome> classifier,
             HttpTarget called,
             List<Header> sent,
             long started,
             Consumer<FailedCall> onFailedCall) {
         Outcome outcome = switch (result) {
-            case Called.Answered answer -> {
+            case CallResult.Answered answer -> {
                 observer.accept(answer);
                 yield classifier.apply(answer);
             }
-            case Called.NotSent notSent -> notSentOutcome(notSent);
-            case Called.NoAnswer(Sentence why) -> new Outcome.Unknown(why);
+            case CallResult.NotSent notSent -> notSentOutcome(notSent);
+            case CallResult.NoAnswer(Sentence why) -> new Outcome.Unknown(why);
         };
         long millis = (tools.nanos().getAsLong() - started) / 1_000_000;
         if (!(outcome instanceof Outcome.Done)) {
             onFailedCall.accept(describe(called.shown(), result, sent, millis));
         } else if (onFailedCall instanceof ResponseListener listener
-                && result instanceof Called.Answered answer
+                && result instanceof CallResult.Answered answer
                 && this.classifier.hasForm(answer, config.format().success())) {
             listener.acceptSuccess(answer.body(), () -> describe(called.shown(), result, sent, millis));
         }
         return outcome;
     }
 
-    private FailedCall describe(String url, Called result, List<Header> sent, long millis) {
-        if (!(result instanceof Called.Answered response)) {
+    private FailedCall describe(String url, CallResult result, List<Header> sent, long millis) {
+        if (!(result instanceof CallResult.Answered response)) {
             return new FailedCall(url, 0, millis, "", false);
         }
         Charset charset = Decoding.charsetOf(response.header("Content-Type").orElse(""));
@@ -225,7 +225,7 @@ final class HttpHandler implements NonBlockingHandler {
 
     /** A 202 with a status URL parks the task, and later attempts poll that URL instead of posting again. */
     private Outcome classifyEnvelopeResponse(
-            Delivery delivery, Called.Answered answer, boolean isStatusPoll, HttpConfig.SuccessWhen success) {
+            Delivery delivery, CallResult.Answered answer, boolean isStatusPoll, HttpConfig.SuccessWhen success) {
         if (answer.status() == 202) {
             Optional<String> location = answer.header("Location");
             if (location.isPresent() || isStatusPoll) {
@@ -238,7 +238,7 @@ final class HttpHandler implements NonBlockingHandler {
         return ReceiverFailure.outcome(answer).orElseGet(() -> classifier.ofEnvelope(answer, success));
     }
 
-    private Outcome parkUntilDone(Delivery delivery, Called.Answered answer, Optional<String> location) {
+    private Outcome parkUntilDone(Delivery delivery, CallResult.Answered answer, Optional<String> location) {
         Duration requestedDelay = classifier.retryAfter(answer).orElse(Duration.ZERO);
         String url = location.map(statusUrls::toStored).orElse(delivery.statusUrl());
         if (url.isEmpty()) {
@@ -247,7 +247,7 @@ final class HttpHandler implements NonBlockingHandler {
         return new Outcome.Park(Sentence.of("outcome.polling"), requestedDelay, url);
     }
 
-    private static Outcome notSentOutcome(Called.NotSent notSent) {
+    private static Outcome notSentOutcome(CallResult.NotSent notSent) {
         return notSent.isDeployFault()
                 ? new Outcome.Misconfigured(notSent.why())
                 : new Outcome.Retry(notSent.why(), Optional.empty());

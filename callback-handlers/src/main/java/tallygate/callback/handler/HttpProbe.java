@@ -16,10 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tallygate.callback.Answer;
 import tallygate.callback.JsonTags;
 import tallygate.callback.Sentence;
-import tallygate.callback.outbound.Called;
+import tallygate.callback.outbound.CallResult;
 import tallygate.callback.outbound.ClientOptions;
 import tallygate.callback.outbound.HttpCall;
 import tallygate.callback.outbound.HttpCalls;
@@ -146,13 +145,13 @@ public final class HttpProbe implements BalanceProbe, OutcomeProbe {
                 body));
         headers.add(new Header("User-Agent", "Tallygate"));
         return switch (calls.call(new HttpCall("POST", target, headers, body))) {
-            case Called.Answered answer
+            case CallResult.Answered answer
             when answer.status() == OK && !answer.isCut() ->
                 ErrorBody.describe(answer).map(this::noResults).orElseGet(() -> read(answer.body(), questions));
-            case Called.Answered answer ->
+            case CallResult.Answered answer ->
                 noResults(Sentence.http(answer.status()).append(answer.redirectNote()));
-            case Called.NotSent notSent -> noResults(notSent.why());
-            case Called.NoAnswer(Sentence why) -> noResults(why);
+            case CallResult.NotSent notSent -> noResults(notSent.why());
+            case CallResult.NoAnswer(Sentence why) -> noResults(why);
         };
     }
 

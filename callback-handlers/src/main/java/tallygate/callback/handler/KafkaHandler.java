@@ -29,7 +29,7 @@ final class KafkaHandler implements Handler {
     public Outcome handle(Delivery delivery) throws InterruptedException {
         try (AwaitedResults.PendingResult awaited = results.await(delivery)) {
             String token = awaitsResults() ? tools.token(delivery) : "";
-            Outcome sent = topic.send(delivery.bizId(), headers(delivery, token), Envelope.of(delivery, token));
+            Outcome sent = topic.send(delivery.bizId(), headers(delivery, token), EnvelopeJson.of(delivery, token));
             return sent instanceof Outcome.Done done ? awaited.afterPublishing(config.doneWhen(), done.detail()) : sent;
         }
     }

@@ -9,7 +9,7 @@ import tallygate.callback.Outcome;
 @FunctionalInterface
 public interface LateResults {
     /** The outcome of storing a late result. */
-    enum Taken {
+    enum Settlement {
         /** The task's state was updated. */
         APPLIED,
         /** No such task, or it had ended before. */
@@ -22,9 +22,9 @@ public interface LateResults {
 
     /**
      * @param deliveryNumber the lease epoch from the verified token; empty if the caller may complete any task
-     * @return {@link Taken#AGAIN_LATER} if the store is unavailable
+     * @return {@link Settlement#AGAIN_LATER} if the store is unavailable
      */
-    Taken settle(long taskId, OptionalInt deliveryNumber, Outcome outcome);
+    Settlement settle(long taskId, OptionalInt deliveryNumber, Outcome outcome);
 
     /** While this holds, results are left unread in their queues, because they may be meant for another installation. */
     default boolean isPaused() {
@@ -35,7 +35,7 @@ public interface LateResults {
     record Result(long taskId, OptionalInt deliveryNumber, Outcome outcome) {}
 
     /** Like {@link #settle} for each result in turn, but they may share their commits. */
-    default List<Taken> settleAll(List<Result> results) {
+    default List<Settlement> settleAll(List<Result> results) {
         return results.stream()
                 .map(result -> settle(result.taskId(), result.deliveryNumber(), result.outcome()))
                 .toList();

@@ -5,7 +5,7 @@ import java.util.Optional;
 import tallygate.callback.Outcome;
 import tallygate.callback.Sentence;
 import tallygate.callback.ShopReason;
-import tallygate.callback.outbound.Called;
+import tallygate.callback.outbound.CallResult;
 import tallygate.callback.provider.read.JsonReader;
 
 /** Reads the header with which a receiver or a participant says that its failure must not be retried. */
@@ -15,12 +15,12 @@ public final class ReceiverFailure {
     private ReceiverFailure() {}
 
     /** Whether it failed after it may have committed its work apart from the key. */
-    public static boolean isBookedApart(Called.Answered answer) {
+    public static boolean isBookedApart(CallResult.Answered answer) {
         return says(answer, "booked-apart");
     }
 
     /** It outranks the route's rules for statuses. */
-    static Optional<Outcome> outcome(Called.Answered answer) {
+    static Optional<Outcome> outcome(CallResult.Answered answer) {
         if (isBookedApart(answer)) {
             return Optional.of(Outcome.Permanent.bookedApart());
         }
@@ -33,7 +33,7 @@ public final class ReceiverFailure {
                 new Outcome.Permanent(Sentence.of("outcome.receiver-refused.quote", ShopReason.shortened(reason))));
     }
 
-    private static boolean says(Called.Answered answer, String word) {
+    private static boolean says(CallResult.Answered answer, String word) {
         return answer.status() >= 400
                 && answer.header(HEADER)
                         .map(String::strip)

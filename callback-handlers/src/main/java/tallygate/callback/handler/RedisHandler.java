@@ -32,7 +32,7 @@ final class RedisHandler implements Handler {
     @Override
     public Outcome handle(Delivery delivery) throws InterruptedException {
         try (AwaitedResults.PendingResult awaited = results.await(delivery)) {
-            queue.push(Envelope.of(delivery, awaitsResults() ? tools.token(delivery) : ""));
+            queue.push(EnvelopeJson.of(delivery, awaitsResults() ? tools.token(delivery) : ""));
             return awaited.afterPublishing(config.doneWhen(), "pushed");
         } catch (JedisAccessControlException e) {
             return new Outcome.Misconfigured(Sentence.of("outcome.redis-login"));

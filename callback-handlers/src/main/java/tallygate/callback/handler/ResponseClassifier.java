@@ -13,7 +13,7 @@ import tallygate.callback.Cause;
 import tallygate.callback.HtmlPage;
 import tallygate.callback.Outcome;
 import tallygate.callback.Sentence;
-import tallygate.callback.outbound.Called;
+import tallygate.callback.outbound.CallResult;
 import tallygate.config.text.Decoding;
 
 /** Maps a receiver's response to an outcome, as documented in the receiver guide. Has no side effects. */
@@ -42,7 +42,7 @@ final class ResponseClassifier {
     }
 
     /** The caller must handle a 202 with a status URL first. */
-    Outcome ofEnvelope(Called.Answered answer, HttpConfig.SuccessWhen success) {
+    Outcome ofEnvelope(CallResult.Answered answer, HttpConfig.SuccessWhen success) {
         int status = answer.status();
         boolean isFinal =
                 answers.alreadyDone().contains(status) || answers.permanent().contains(status);
@@ -54,7 +54,7 @@ final class ResponseClassifier {
 
     /** Applies already-done, permanent, retry and success-when, in this order, for both formats. */
     private Optional<Outcome> configured(
-            Called.Answered answer, HttpConfig.SuccessWhen success, Optional<Predicate<String>> providerTest) {
+            CallResult.Answered answer, HttpConfig.SuccessWhen success, Optional<Predicate<String>> providerTest) {
         int status = answer.status();
         if (answers.alreadyDone().contains(status)) {
             return Optional.of(new Outcome.Done("HTTP " + status + ", which this route reads as already done"));
@@ -93,7 +93,7 @@ final class ResponseClassifier {
     }
 
     /** Whether a response that counts as done has a {@link ResponseForm}: the route does not define its success. */
-    boolean hasForm(Called.Answered answer, HttpConfig.SuccessWhen success) {
+    boolean hasForm(CallResult.Answered answer, HttpConfig.SuccessWhen success) {
         return answer.status() / 100 == 2
                 && !answers.alreadyDone().contains(answer.status())
                 && success.body().isEmpty()
@@ -101,7 +101,7 @@ final class ResponseClassifier {
     }
 
     /** Names what the body is, where that shows the cause: the setting is right to refuse a login wall. */
-    private static Outcome notSuccess(Called.Answered answer) {
+    private static Outcome notSuccess(CallResult.Answered answer) {
         Sentence mismatch = Sentence.of("outcome.no-success", describe(answer));
         boolean isPage = answer.status() / 100 == 2 && HtmlPage.matches(trimmedBody(answer));
         return new Outcome.Unknown(ErrorBody.describe(answer)
@@ -109,7 +109,7 @@ final class ResponseClassifier {
                 .append(answer.redirectNote()));
     }
 
-    private Outcome byDefault(Called.Answered answer) {
+    private Outcome byDefault(CallResult.Answered answer) {
         int status = answer.status();
         return switch (status) {
             case 409 ->
@@ -126,7 +126,7 @@ final class ResponseClassifier {
     }
 
     /** Says so if the receiver's clock differs from the gateway's by more than a signature's timestamp may. */
-    private Outcome unauthorized(Called.Answered answer) {
+    private Outcome unauthorized(CallResult.Answered answer) {
         return new Outcome.Misconfigured(answer.header("Date")
                 .flatMap(ResponseClassifier::parseDate)
                 .map(date -> Duration.between(date, clock.instant()).abs())
@@ -139,11 +139,11 @@ final class ResponseClassifier {
                 .orElse(describe(answer)));
     }
 
-    private Outcome early(Called.Answered answer) {
+    private Outcome early(CallResult.Answered answer) {
         return Outcome.Park.early(describe(answer), retryAfter(answer).orElse(Duration.ZERO));
     }
 
-    private static Outcome byClass(Called.Answered answer) {
+    private static Outcome byClass(CallResult.Answered answer) {
         return switch (answer.status() / 100) {
             case 2 -> notSuccess(answer);
             case 3 ->
@@ -156,7 +156,7 @@ final class ResponseClassifier {
 
     /** Anything but the script's success response is retried, as the provider would do. */
     Outcome ofOriginal(
-            Called.Answered answer, HttpConfig.SuccessWhen success, Optional<Predicate<String>> providerTest) {
+            CallResult.Answered answer, HttpConfig.SuccessWhen success, Optional<Predicate<String>> providerTest) {
         boolean isBodyTested = success.body().filter(body -> !body.isBlank()).isPresent()
                 || (providerTest.isPresent() && !providerTest.get().test(""));
         return configured(answer, success, providerTest)
@@ -176,24 +176,24 @@ final class ResponseClassifier {
     }
 
     /** Only the word counts. Plugins send {@code OK} or {@code {"received":true}} also for what they ignore. */
-    private static boolean saysSuccess(Called.Answered answer) {
+    private static boolean saysSuccess(CallResult.Answered answer) {
         return answer.body().length >= "success".length()
                 && SUCCESS.matcher(trimmedBody(answer)).matches();
     }
 
     /** Legacy scripts print byte order marks and line breaks around their response. */
-    static String trimmedBody(Called.Answered answer) {
+    static String trimmedBody(CallResult.Answered answer) {
         return Decoding.utf8(answer.body()).strip();
     }
 
-    private static boolean hasHeaderValue(Called.Answered answer, String header, String word) {
+    private static boolean hasHeaderValue(CallResult.Answered answer, String header, String word) {
         return answer.header(header)
                 .filter(value -> value.strip().equalsIgnoreCase(word))
                 .isPresent();
     }
 
     /** Parses seconds or an HTTP date. An invalid value is ignored. */
-    Optional<Duration> retryAfter(Called.Answered answer) {
+    Optional<Duration> retryAfter(CallResult.Answered answer) {
         return answer.header("Retry-After").map(String::strip).flatMap(this::parse);
     }
 
@@ -216,7 +216,7 @@ final class ResponseClassifier {
     }
 
     /** Status, content type and size. Omits the body, which may be sensitive. */
-    static Sentence describe(Called.Answered answer) {
+    static Sentence describe(CallResult.Answered answer) {
         String kind = answer.header("Content-Type")
                 .map(type -> type.split(";", 2)[0].strip())
                 .filter(type -> type.matches("[A-Za-z0-9.+-]{1,64}/[A-Za-z0-9.+-]{1,64}"))

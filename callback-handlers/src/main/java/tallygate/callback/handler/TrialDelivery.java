@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 import tallygate.callback.Delivery;
 import tallygate.callback.HtmlPage;
 import tallygate.callback.Outcome;
-import tallygate.callback.outbound.Called;
+import tallygate.callback.outbound.CallResult;
 
 /**
  * The result of one delivery outside the worker, made exactly as a route makes it.
@@ -14,7 +14,7 @@ import tallygate.callback.outbound.Called;
  * @param outcome what the route would make of the response
  * @param status 0 if there was no response
  * @param body stripped; it may echo credentials
- * @param redirectNote see {@link Called.Answered#redirectNote}
+ * @param redirectNote see {@link CallResult.Answered#redirectNote}
  */
 public record TrialDelivery(Outcome outcome, int status, String body, String redirectNote) {
     public TrialDelivery(Outcome outcome, int status, String body) {
@@ -30,10 +30,10 @@ public record TrialDelivery(Outcome outcome, int status, String body, String red
     public static TrialDelivery send(
             HttpConfig config, HandlerTools tools, Delivery delivery, Optional<Predicate<String>> successTest)
             throws InterruptedException {
-        var response = new AtomicReference<Called.Answered>();
+        var response = new AtomicReference<CallResult.Answered>();
         try (var handler = new HttpHandler(config, tools, response::set)) {
             Outcome outcome = handler.forward(delivery, successTest);
-            Called.Answered answer = response.get();
+            CallResult.Answered answer = response.get();
             return answer == null
                     ? new TrialDelivery(outcome, 0, "")
                     : new TrialDelivery(

@@ -110,10 +110,10 @@ public final class GuardedOutbound implements Outbound {
         var bounds = new HttpCalls.Limits(limits.connect(), limits.total(), limits.total(), limits.bodyBytesMax());
         String host = call.target().authority();
         try (var calls = new HttpCalls(bounds, options, nanos, _ -> addresses, pinsAddress)) {
-            Called called = calls.call(call, limits.total(), into);
+            CallResult called = calls.call(call, limits.total(), into);
             calls.lastCertificate().ifPresent(onCertificate);
             return switch (called) {
-                case Called.Answered answer
+                case CallResult.Answered answer
                 when answer.isCut() ->
                     new OutboundAnswer.Unknown(
                             Sentence.of(
@@ -122,11 +122,11 @@ public final class GuardedOutbound implements Outbound {
                                     Sentence.status(answer.status()),
                                     into.map(BodySink::bytesMax).orElse((long) limits.bodyBytesMax())),
                             true);
-                case Called.Answered answer ->
+                case CallResult.Answered answer ->
                     new OutboundAnswer.Answered(answer.status(), answer.headers(), answer.body());
-                case Called.NotSent(Sentence why, boolean _) ->
+                case CallResult.NotSent(Sentence why, boolean _) ->
                     new OutboundAnswer.NotSent(Sentence.of("outcome.of-host", host, why), false);
-                case Called.NoAnswer(Sentence why) ->
+                case CallResult.NoAnswer(Sentence why) ->
                     new OutboundAnswer.Unknown(Sentence.of("outcome.of-host", host, why));
             };
         }

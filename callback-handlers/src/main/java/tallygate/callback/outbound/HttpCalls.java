@@ -26,7 +26,7 @@ import tallygate.signature.Header;
 
 /**
  * An HTTP/1.1 client for one server, on Netty, with pooled connections. It follows no redirects and writes each
- * request at most once: any failure after the write is {@link Called.NoAnswer}, because the server may have acted on
+ * request at most once: any failure after the write is {@link CallResult.NoAnswer}, because the server may have acted on
  * the request (RFC 9112 section 9.3.1). The caller limits concurrency.
  */
 public final class HttpCalls implements Closeable {
@@ -61,17 +61,17 @@ public final class HttpCalls implements Closeable {
     }
 
     /** @throws InterruptedException if the thread is interrupted; the request may have arrived */
-    public Called call(HttpCall call) throws InterruptedException {
+    public CallResult call(HttpCall call) throws InterruptedException {
         return call(call, limits.total());
     }
 
     /** Like {@link #call(HttpCall)}, with another total timeout. */
-    public Called call(HttpCall call, Duration total) throws InterruptedException {
+    public CallResult call(HttpCall call, Duration total) throws InterruptedException {
         return call(call, total, Optional.empty());
     }
 
     /** @param download takes the body of a 2xx response; it may hold a partial body after a failure */
-    Called call(HttpCall call, Duration total, Optional<BodySink> download) throws InterruptedException {
+    CallResult call(HttpCall call, Duration total, Optional<BodySink> download) throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException("interrupted before an HTTP call");
         }
@@ -86,10 +86,11 @@ public final class HttpCalls implements Closeable {
             } catch (IOException e) {
                 return notSent(e);
             }
-            Called result = connection.send(request, new HttpExchange(request.method(), limits, deadline, download));
+            CallResult result =
+                    connection.send(request, new HttpExchange(request.method(), limits, deadline, download));
             release(connection);
             // Only a pooled connection that was found closed before the write is replaced.
-            if (pooled == null || !(result instanceof Called.NotSent)) {
+            if (pooled == null || !(result instanceof CallResult.NotSent)) {
                 return checkProxyResponse(result, proxy);
             }
         }
@@ -102,7 +103,7 @@ public final class HttpCalls implements Closeable {
      * @param cancelled completing it aborts the call
      * @return completes empty if no open connection was idle, so that nothing was sent
      */
-    public CompletionStage<Optional<Called>> tryCall(Supplier<HttpCall> call, CompletionStage<?> cancelled) {
+    public CompletionStage<Optional<CallResult>> tryCall(Supplier<HttpCall> call, CompletionStage<?> cancelled) {
         HttpConnection connection = idle.pollFirst();
         if (connection == null) {
             return CompletableFuture.completedFuture(Optional.empty());
@@ -113,7 +114,7 @@ public final class HttpCalls implements Closeable {
                 .whenComplete((_, _) -> release(connection));
     }
 
-    private CompletionStage<Optional<Called>> start(
+    private CompletionStage<Optional<CallResult>> start(
             HttpConnection connection, HttpCall call, CompletionStage<?> cancelled) {
         Optional<ServerAddress> proxy = connector.forwardProxy(call.target());
         FullHttpRequest request = call.toRequest(headers, proxy);
@@ -122,7 +123,7 @@ public final class HttpCalls implements Closeable {
         connection.write(request, exchange);
         cancelled.thenRun(() -> connection.cancel(exchange));
         return exchange.result()
-                .thenApply(result -> result instanceof Called.NotSent
+                .thenApply(result -> result instanceof CallResult.NotSent
                         ? Optional.empty()
                         : Optional.of(checkProxyResponse(result, proxy)));
     }
@@ -131,9 +132,9 @@ public final class HttpCalls implements Closeable {
         return connector.lastCertificate();
     }
 
-    private static Called checkProxyResponse(Called result, Optional<ServerAddress> proxy) {
-        return proxy.isPresent() && result instanceof Called.Answered response && response.status() == 407
-                ? new Called.NotSent(Sentence.of("outcome.proxy-credentials"), true)
+    private static CallResult checkProxyResponse(CallResult result, Optional<ServerAddress> proxy) {
+        return proxy.isPresent() && result instanceof CallResult.Answered response && response.status() == 407
+                ? new CallResult.NotSent(Sentence.of("outcome.proxy-credentials"), true)
                 : result;
     }
 
@@ -155,22 +156,23 @@ public final class HttpCalls implements Closeable {
         }
     }
 
-    private static Called.NotSent notSent(IOException e) {
+    private static CallResult.NotSent notSent(IOException e) {
         Sentence reason = HttpConnector.reason(e);
         return switch (e) {
-            case UnknownHostException _ -> new Called.NotSent(Sentence.of("saga-error.unknown-host"), true);
+            case UnknownHostException _ -> new CallResult.NotSent(Sentence.of("saga-error.unknown-host"), true);
             case SSLException _
             when hasCause(e, CertificateExpiredException.class) ->
-                new Called.NotSent(Sentence.of("outcome.certificate-expired").causedBy(Cause.CERTIFICATE), true);
+                new CallResult.NotSent(
+                        Sentence.of("outcome.certificate-expired").causedBy(Cause.CERTIFICATE), true);
             case SSLException _
             when hasCause(e, CertPathBuilderException.class) ->
-                new Called.NotSent(Sentence.of("outcome.untrusted").causedBy(Cause.CERTIFICATE), true);
-            case SSLException _ -> new Called.NotSent(Sentence.of("outcome.tls", reason), isAboutCertificate(e));
+                new CallResult.NotSent(Sentence.of("outcome.untrusted").causedBy(Cause.CERTIFICATE), true);
+            case SSLException _ -> new CallResult.NotSent(Sentence.of("outcome.tls", reason), isAboutCertificate(e));
             case ConnectTimeoutException _ ->
-                new Called.NotSent(Sentence.of("saga-error.connect-timeout").causedBy(Cause.UNREACHABLE), false);
-            case HttpConnector.TunnelException tunnel -> new Called.NotSent(reason, tunnel.isDenied());
+                new CallResult.NotSent(Sentence.of("saga-error.connect-timeout").causedBy(Cause.UNREACHABLE), false);
+            case HttpConnector.TunnelException tunnel -> new CallResult.NotSent(reason, tunnel.isDenied());
             default ->
-                new Called.NotSent(
+                new CallResult.NotSent(
                         Sentence.of("saga-error.no-connection", reason).causedBy(Cause.UNREACHABLE), false);
         };
     }

@@ -58,7 +58,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     /** Blocks until the exchange ends. The result is NotSent only if the connection was closed before the write. */
-    Called send(FullHttpRequest request, HttpExchange exchange) throws InterruptedException {
+    CallResult send(FullHttpRequest request, HttpExchange exchange) throws InterruptedException {
         channel.eventLoop().execute(() -> write(request, exchange));
         try {
             return exchange.await();
@@ -75,7 +75,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     /** Starts the exchange. Call on the event loop only. */
     void write(FullHttpRequest request, HttpExchange exchange) {
         if (!isOpen()) {
-            exchange.complete(new Called.NotSent(Sentence.of("outcome.closed-before"), false));
+            exchange.complete(new CallResult.NotSent(Sentence.of("outcome.closed-before"), false));
             return;
         }
         current = exchange;
@@ -146,11 +146,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         current = null; // closing fails a pending write, which calls this method again
         close();
         if (exchange != null) {
-            finish(exchange, exchange.hasResponse() ? exchange.response() : new Called.NoAnswer(why));
+            finish(exchange, exchange.hasResponse() ? exchange.response() : new CallResult.NoAnswer(why));
         }
     }
 
-    private void finish(HttpExchange exchange, Called result) {
+    private void finish(HttpExchange exchange, CallResult result) {
         current = null;
         if (!exchange.opensTunnel()) {
             setTimer(this::close, MAX_IDLE.toNanos());

@@ -212,9 +212,9 @@ final class HttpConnector {
                 new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.CONNECT, authority, Unpooled.EMPTY_BUFFER);
         request.headers().set("Host", authority);
         proxy.basicCredentials().ifPresent(value -> request.headers().set("Proxy-Authorization", value));
-        Called result =
+        CallResult result =
                 connection.send(request, new HttpExchange(request.method(), limits, deadline, Optional.empty()));
-        if (!(result instanceof Called.Answered response)) {
+        if (!(result instanceof CallResult.Answered response)) {
             throw new ExplainedIOException(Sentence.of("outcome.proxy-silent"));
         }
         if (response.status() >= 300) {

@@ -28,7 +28,7 @@ final class HttpExchange {
     private final HttpCalls.Limits limits;
     private final Deadline deadline;
     private final Optional<BodySink> download;
-    private final CompletableFuture<Called> result = new CompletableFuture<>();
+    private final CompletableFuture<CallResult> result = new CompletableFuture<>();
     private final ByteArrayOutputStream buffered = new ByteArrayOutputStream();
     private final List<Header> headers = new ArrayList<>();
     private BodySink body;
@@ -102,8 +102,8 @@ final class HttpExchange {
         return opensTunnel() || (isKeepAlive && !body.isOver());
     }
 
-    Called.Answered response() {
-        return new Called.Answered(status, headers, buffered.toByteArray(), body.isOver());
+    CallResult.Answered response() {
+        return new CallResult.Answered(status, headers, buffered.toByteArray(), body.isOver());
     }
 
     long nanosUntilTimeout() {
@@ -115,15 +115,15 @@ final class HttpExchange {
                 .causedBy(Cause.TIMEOUT);
     }
 
-    void complete(Called outcome) {
+    void complete(CallResult outcome) {
         result.complete(outcome);
     }
 
-    CompletableFuture<Called> result() {
+    CompletableFuture<CallResult> result() {
         return result;
     }
 
-    Called await() throws InterruptedException {
+    CallResult await() throws InterruptedException {
         try {
             return result.get();
         } catch (ExecutionException e) {

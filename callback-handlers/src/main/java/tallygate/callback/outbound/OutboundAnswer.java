@@ -26,9 +26,9 @@ public sealed interface OutboundAnswer {
                     .findFirst();
         }
 
-        /** See {@link Called.Answered#redirectNote}. */
+        /** See {@link CallResult.Answered#redirectNote}. */
         public Sentence redirectNote() {
-            return new Called.Answered(status, headers, body, false).redirectNote();
+            return new CallResult.Answered(status, headers, body, false).redirectNote();
         }
 
         public boolean isSuccess() {

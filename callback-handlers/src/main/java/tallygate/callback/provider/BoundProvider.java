@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.PaymentEvent;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
@@ -21,17 +21,17 @@ public interface BoundProvider {
      *
      * @param at the time for the replay window check; empty skips it
      */
-    Judgement judge(RawRequest request, Optional<Instant> at);
+    VerificationResult judge(RawRequest request, Optional<Instant> at);
 
     /** The id of the key whose signature the request has, whatever it says. Empty if no key of the endpoint fits. */
     default Optional<String> signingKey(RawRequest request) {
-        return judge(request, Optional.empty()) instanceof Judgement.Genuine genuine
+        return judge(request, Optional.empty()) instanceof VerificationResult.Genuine genuine
                 ? Optional.of(genuine.keyId())
                 : Optional.empty();
     }
 
     /** The response that makes the provider retry, usually 503. */
-    Answer tryAgain();
+    CallbackResponse tryAgain();
 
     /**
      * How the provider tells success from failure in the body of a response to this webhook. The test takes the body
@@ -44,7 +44,7 @@ public interface BoundProvider {
     }
 
     /** The success response that a definition gives to this webhook, although the provider may not insist on it. */
-    default Optional<Answer> definedSuccess(RawRequest webhook) {
+    default Optional<CallbackResponse> definedSuccess(RawRequest webhook) {
         return Optional.empty();
     }
 

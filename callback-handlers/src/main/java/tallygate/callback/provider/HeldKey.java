@@ -8,7 +8,7 @@ import tallygate.signature.VerificationKey;
 /**
  * Metadata of an endpoint's verification key, without the key material.
  *
- * @param id as in {@link Judgement.Genuine#keyId()}: the provider's own id, or {@code key:} and a short digest of the
+ * @param id as in {@link VerificationResult.Genuine#keyId()}: the provider's own id, or {@code key:} and a short digest of the
  *     key
  * @param slot where it is configured, for example {@code secrets[0]}
  * @param notBefore the start of its validity; empty if unlimited

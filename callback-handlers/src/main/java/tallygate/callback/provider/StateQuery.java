@@ -17,7 +17,7 @@ public interface StateQuery {
     /**
      * Non-final event types without an effect. The payment is queried if no further callback arrives. That applies to
      * the type of a refund too, which {@link #queryRefund} is then asked for by its id. The response lists the payment
-     * with its refunds, or the refund alone with {@link Standing#IN_PROGRESS} until it has ended.
+     * with its refunds, or the refund alone with {@link PaymentStatus#IN_PROGRESS} until it has ended.
      */
     default Set<String> openTypes() {
         return Set.of();
@@ -86,7 +86,7 @@ public interface StateQuery {
     }
 
     /** The status of a payment according to the provider's API. */
-    enum Standing {
+    enum PaymentStatus {
         /** Paid and not refunded. */
         PAID,
         /** Paid, then partly or fully refunded. */
@@ -107,7 +107,7 @@ public interface StateQuery {
          * @param events its state, refunds and chargebacks as separate events. Event ids include the state, so a later
          *     state is a new event
          */
-        record Known(Standing standing, List<PaymentEvent> events) implements Found {
+        record Known(PaymentStatus standing, List<PaymentEvent> events) implements Found {
             public Known {
                 events = List.copyOf(events);
             }

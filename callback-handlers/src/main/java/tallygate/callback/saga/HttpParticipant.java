@@ -14,7 +14,7 @@ import tallygate.callback.Sentence;
 import tallygate.callback.handler.HttpConfig;
 import tallygate.callback.handler.ReceiverFailure;
 import tallygate.callback.handler.WebhookSigner;
-import tallygate.callback.outbound.Called;
+import tallygate.callback.outbound.CallResult;
 import tallygate.callback.outbound.ClientOptions;
 import tallygate.callback.outbound.HttpCall;
 import tallygate.callback.outbound.HttpCalls;
@@ -79,11 +79,11 @@ public final class HttpParticipant implements Participant {
         headers.add(new Header("Content-Type", "application/json"));
         headers.addAll(headers(call, body));
         HttpTarget target = HttpTarget.of(base.resolve(withoutLeadingSlash(call.operation())));
-        Called called = calls.call(new HttpCall("POST", target, headers, body), call.timeout());
-        if (called instanceof Called.Answered answer && ReceiverFailure.isBookedApart(answer)) {
+        CallResult called = calls.call(new HttpCall("POST", target, headers, body), call.timeout());
+        if (called instanceof CallResult.Answered answer && ReceiverFailure.isBookedApart(answer)) {
             return Reply.Unknown.bookedApart();
         }
-        return success.isPresent() && called instanceof Called.Answered answer
+        return success.isPresent() && called instanceof CallResult.Answered answer
                 ? ParticipantResponses.ofSend(answer, success.get())
                 : ParticipantResponses.ofSend(called);
     }
@@ -103,7 +103,8 @@ public final class HttpParticipant implements Participant {
             return new Reply.Unknown(Sentence.of("outcome.status-url-not-polled"));
         }
         byte[] emptyBody = new byte[0];
-        Called answer = calls.call(new HttpCall("GET", target, headers(call, emptyBody), emptyBody), call.timeout());
+        CallResult answer =
+                calls.call(new HttpCall("GET", target, headers(call, emptyBody), emptyBody), call.timeout());
         return ParticipantResponses.ofStatusQuery(answer, POLL_INTERVAL);
     }
 

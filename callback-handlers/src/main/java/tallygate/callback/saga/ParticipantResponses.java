@@ -10,7 +10,7 @@ import tallygate.callback.Sentence;
 import tallygate.callback.ShopReason;
 import tallygate.callback.handler.ErrorBody;
 import tallygate.callback.handler.HttpConfig;
-import tallygate.callback.outbound.Called;
+import tallygate.callback.outbound.CallResult;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
@@ -21,18 +21,18 @@ import tallygate.config.text.Decoding;
 final class ParticipantResponses {
     private ParticipantResponses() {}
 
-    static Reply ofSend(Called called) {
+    static Reply ofSend(CallResult called) {
         return switch (called) {
-            case Called.NotSent notSent -> new Reply.Later(notSent.why(), Duration.ZERO);
-            case Called.NoAnswer(Sentence why) -> new Reply.Unknown(why);
-            case Called.Answered answer -> answered(answer);
+            case CallResult.NotSent notSent -> new Reply.Later(notSent.why(), Duration.ZERO);
+            case CallResult.NoAnswer(Sentence why) -> new Reply.Unknown(why);
+            case CallResult.Answered answer -> answered(answer);
         };
     }
 
     /**
      * Applies the participant's {@code success-when}. A 202 still means "running" if only the range 2xx includes it.
      */
-    static Reply ofSend(Called.Answered answer, HttpConfig.SuccessWhen success) {
+    static Reply ofSend(CallResult.Answered answer, HttpConfig.SuccessWhen success) {
         String body = Decoding.utf8(answer.body()).strip();
         boolean isRunning = answer.status() == 202 && success.statuses().contains(299);
         if (!isRunning
@@ -48,7 +48,7 @@ final class ParticipantResponses {
                 : answered(answer);
     }
 
-    private static Reply answered(Called.Answered answer) {
+    private static Reply answered(CallResult.Answered answer) {
         int status = answer.status();
         Sentence description = Sentence.http(status);
         return switch (status) {
@@ -76,12 +76,12 @@ final class ParticipantResponses {
         return requested.isPositive() ? requested : Duration.ofSeconds(1);
     }
 
-    private static Optional<Reply> errorInBody(Called.Answered answer) {
+    private static Optional<Reply> errorInBody(CallResult.Answered answer) {
         return ErrorBody.describe(answer).map(Reply.Unknown::new);
     }
 
     /** A success with an unparsable result is unknown, so it is queried or resent. */
-    private static Reply done(Called.Answered answer) {
+    private static Reply done(CallResult.Answered answer) {
         if (answer.body().length == 0) {
             return new Reply.Done("{}");
         }
@@ -93,7 +93,7 @@ final class ParticipantResponses {
     }
 
     /** Empty when it is not JSON. */
-    private static String json(Called.Answered answer) {
+    private static String json(CallResult.Answered answer) {
         if (answer.isCut()) {
             return "";
         }
@@ -105,14 +105,14 @@ final class ParticipantResponses {
     }
 
     /** Includes the participant's reason, if it gives one: {@code {"reason": "sold out"}}. */
-    private static Sentence reason(Sentence description, Called.Answered answer) {
+    private static Sentence reason(Sentence description, CallResult.Answered answer) {
         String reason = JsonReader.readOrNothing(Decoding.utf8(answer.body())).scalarAt("/reason");
         return reason.isEmpty()
                 ? description
                 : description.append(Sentence.verbatim(" ")).append(ShopReason.shortened(reason));
     }
 
-    private static Duration retryAfter(Called.Answered answer) {
+    private static Duration retryAfter(CallResult.Answered answer) {
         return answer.header("Retry-After")
                 .map(String::strip)
                 .filter(value -> value.matches("[0-9]{1,6}"))
@@ -121,8 +121,8 @@ final class ParticipantResponses {
     }
 
     /** {@code {"state": "done" | "failed" | "running", "result": …, "reason": …}}, or 404 for a request never seen. */
-    static Reply ofStatusQuery(Called called, Duration pollInterval) {
-        if (!(called instanceof Called.Answered answer)) {
+    static Reply ofStatusQuery(CallResult called, Duration pollInterval) {
+        if (!(called instanceof CallResult.Answered answer)) {
             // A status query that fails says nothing about the step, even if it was never sent.
             Reply failure = ofSend(called);
             return failure instanceof Reply.Later later ? Reply.Unknown.unavailable(later.why()) : failure;

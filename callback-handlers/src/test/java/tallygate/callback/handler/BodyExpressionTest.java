@@ -102,7 +102,7 @@ class BodyExpressionTest {
 
     @Test
     void knowsEveryFieldOfTheEnvelope() throws Exception {
-        assertThat(Envelope.FIELDS)
+        assertThat(EnvelopeJson.FIELDS)
                 .containsAll(EnvelopeQueries.input(delivery("{}")).members().keySet());
     }
 

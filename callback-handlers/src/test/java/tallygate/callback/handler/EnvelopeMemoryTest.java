@@ -19,12 +19,12 @@ class EnvelopeMemoryTest {
     void aNewThreadMakesAnEnvelopeWithBuffersThatAreThere() throws InterruptedException {
         Delivery delivery = Deliveries.json("{\"id\":\"evt_1\",\"note\":\"" + ".".repeat(900) + "\"}");
         for (int i = 0; i < 20; i++) {
-            Envelope.of(delivery);
+            EnvelopeJson.of(delivery);
         }
         var bytes = new AtomicLong();
         Thread fresh = Thread.ofPlatform().start(() -> {
             long before = threads.getCurrentThreadAllocatedBytes();
-            Envelope.of(delivery);
+            EnvelopeJson.of(delivery);
             bytes.set(threads.getCurrentThreadAllocatedBytes() - before);
         });
         fresh.join();

@@ -13,14 +13,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.Outcome;
-import tallygate.callback.outbound.Called;
+import tallygate.callback.outbound.CallResult;
 
 /** An error that comes with status 200 is no delivery. */
 class ErrorBodyTest {
     private static Outcome outcome(byte[] body, boolean isCut) {
         return new ResponseClassifier(HttpConfig.Answers.DEFAULT, InstantSource.system())
                 .ofEnvelope(
-                        new Called.Answered(200, List.of(), body, isCut), new HttpConfig.Format.Envelope().success());
+                        new CallResult.Answered(200, List.of(), body, isCut),
+                        new HttpConfig.Format.Envelope().success());
     }
 
     private static Outcome outcome(String body) {
@@ -115,7 +116,7 @@ class ErrorBodyTest {
         """)
     void aBodyThatSuccessWhenRefusesIsNamedByItsCause(String body, String cause) {
         var classifier = new ResponseClassifier(HttpConfig.Answers.DEFAULT, InstantSource.system());
-        var answer = new Called.Answered(200, List.of(), body.getBytes(StandardCharsets.UTF_8), false);
+        var answer = new CallResult.Answered(200, List.of(), body.getBytes(StandardCharsets.UTF_8), false);
         var onlyEmpty = new HttpConfig.SuccessWhen(Set.of(200), Optional.of(""), false, false);
 
         assertThat(List.of(
@@ -156,7 +157,7 @@ class ErrorBodyTest {
     @ValueSource(strings = {"<html><b>Fatal error</b>: x</html>", "<!DOCTYPE html>Fatal error: x"})
     void aDoubtDoesNotSaveAPageThatTheRouteRetries(String body) {
         var classifier = new ResponseClassifier(HttpConfig.Answers.DEFAULT, InstantSource.system());
-        var answer = new Called.Answered(200, List.of(), body.getBytes(StandardCharsets.UTF_8), false);
+        var answer = new CallResult.Answered(200, List.of(), body.getBytes(StandardCharsets.UTF_8), false);
         var retriesPages = new HttpConfig.SuccessWhen(Set.of(200), Optional.empty(), true, true);
 
         assertThat(classifier.ofEnvelope(answer, retriesPages)).isInstanceOf(Outcome.Unknown.class);

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
-import tallygate.callback.handler.LateResults.Taken;
+import tallygate.callback.handler.LateResults.Settlement;
 import tallygate.callback.outbound.ClientOptions;
 
 /** Forged and malformed messages in the result queue. */
@@ -25,7 +25,7 @@ import tallygate.callback.outbound.ClientOptions;
 class FakeResultsTest {
     private final List<String> settled = new ArrayList<>();
     private final ResultTokens tokens = new ResultTokens(() -> new byte[32]);
-    private Taken answer = Taken.NOT_OURS;
+    private Settlement answer = Settlement.NOT_OURS;
     private final AwaitedResults results = new AwaitedResults(new HandlerTools(
             InstantSource.system(),
             System::nanoTime,
@@ -163,7 +163,7 @@ class FakeResultsTest {
 
     @Test
     void passesResultOfEarlierLeaseToStore() throws InterruptedException {
-        answer = Taken.SUPERSEDED;
+        answer = Settlement.SUPERSEDED;
         try (AwaitedResults.PendingResult waiting = results.await(DELIVERY)) {
             assertThat(accepts(results, result(TASK, token(TASK, 0), "done"))).isTrue();
             assertThat(waiting.orUnknown(Duration.ZERO, Duration.ofSeconds(1))).isInstanceOf(Outcome.Unknown.class);
@@ -178,7 +178,7 @@ class FakeResultsTest {
                 InstantSource.system(),
                 System::nanoTime,
                 new Random(1),
-                (_, _, _) -> Taken.APPLIED,
+                (_, _, _) -> Settlement.APPLIED,
                 new ResultTokens(() -> {
                     throw new IllegalStateException("the database is away");
                 }),

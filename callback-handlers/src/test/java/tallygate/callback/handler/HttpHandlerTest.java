@@ -197,7 +197,7 @@ class HttpHandlerTest {
             ignoreLeadingAndTrailingWhitespace = false,
             value = {"\uFEFF{\"a\":1}|{\"a\":1}", " [1] |[1]", "{\"a\":\"中文\"}|{\"a\":\"中文\"}"})
     void embedsJsonWithoutByteOrderMarkOrSurroundingBlanks(String content, String payload) {
-        assertThat(new String(Envelope.of(Deliveries.json(content)), StandardCharsets.UTF_8))
+        assertThat(new String(EnvelopeJson.of(Deliveries.json(content)), StandardCharsets.UTF_8))
                 .endsWith("\"payload\":" + payload + "}");
     }
 

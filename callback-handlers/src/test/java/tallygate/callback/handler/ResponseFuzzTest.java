@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 import tallygate.callback.FuzzTargets;
 import tallygate.callback.Outcome;
-import tallygate.callback.outbound.Called;
+import tallygate.callback.outbound.CallResult;
 import tallygate.callback.provider.catalog.ProviderSample;
 import tallygate.callback.saga.ParticipantReplies;
 import tallygate.callback.saga.Reply;
@@ -65,7 +65,7 @@ class ResponseFuzzTest extends FuzzTargets {
                 .filter(parts -> parts.length == 2)
                 .map(parts -> new Header(parts[0], parts[1]))
                 .toList();
-        var response = new Called.Answered(status, headers, headAndBody[1].getBytes(ISO_8859_1), false);
+        var response = new CallResult.Answered(status, headers, headAndBody[1].getBytes(ISO_8859_1), false);
 
         if (CLASSIFIER.ofEnvelope(response, SUCCESS) instanceof Outcome.Done) {
             assertThat(status).isIn(200, 204, 409);

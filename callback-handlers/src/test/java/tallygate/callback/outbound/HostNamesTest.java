@@ -36,7 +36,7 @@ class HostNamesTest {
         return new HttpCalls(new HttpCalls.Limits(TIMEOUT, TIMEOUT, TIMEOUT, 1000), options, nanos::get, names, false);
     }
 
-    private static Called post(HttpCalls calls, String url) throws InterruptedException {
+    private static CallResult post(HttpCalls calls, String url) throws InterruptedException {
         return calls.call(new HttpCall("POST", HttpTarget.of(URI.create(url)), List.of(), new byte[0]));
     }
 
@@ -52,7 +52,7 @@ class HostNamesTest {
 
     private int statusAfter(int seconds, HttpCalls calls, String url) throws InterruptedException {
         nanos.addAndGet(Duration.ofSeconds(seconds).toNanos());
-        return post(calls, url) instanceof Called.Answered response ? response.status() : 0;
+        return post(calls, url) instanceof CallResult.Answered response ? response.status() : 0;
     }
 
     @Test
@@ -74,7 +74,8 @@ class HostNamesTest {
                     .as("a short failure of the resolver")
                     .isEqualTo(202);
             statusAfter(50, calls, url);
-            assertThat(post(calls, url)).isEqualTo(new Called.NotSent(Sentence.of("saga-error.unknown-host"), true));
+            assertThat(post(calls, url))
+                    .isEqualTo(new CallResult.NotSent(Sentence.of("saga-error.unknown-host"), true));
         } finally {
             old.stop(0);
             moved.stop(0);
@@ -95,7 +96,7 @@ class HostNamesTest {
         try (TlsServer server = TlsServer.selfSigned("orders");
                 HttpCalls calls = calls(server.trusting())) {
             assertThat(post(calls, "https://order_service:" + server.port()))
-                    .isInstanceOf(Called.NotSent.class)
+                    .isInstanceOf(CallResult.NotSent.class)
                     .asString()
                     .contains("only letters, digits, hyphens and dots");
         }

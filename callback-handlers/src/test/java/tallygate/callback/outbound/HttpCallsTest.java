@@ -116,12 +116,12 @@ class HttpCallsTest {
         socket.getOutputStream().flush();
     }
 
-    private Called post() throws InterruptedException {
+    private CallResult post() throws InterruptedException {
         HttpTarget target = HttpTarget.of(URI.create("http://127.0.0.1:" + server.getLocalPort() + "/x"));
         return calls.call(new HttpCall("POST", target, List.of(), "body".getBytes(StandardCharsets.UTF_8)));
     }
 
-    private Called answeredBy(String answer) throws InterruptedException {
+    private CallResult answeredBy(String answer) throws InterruptedException {
         behaviour = (socket, _) -> {
             readRequest(socket);
             write(socket, answer);
@@ -155,8 +155,8 @@ class HttpCallsTest {
                 .isEqualTo("x");
     }
 
-    private static String body(Called called) {
-        return new String(((Called.Answered) called).body(), StandardCharsets.ISO_8859_1);
+    private static String body(CallResult called) {
+        return new String(((CallResult.Answered) called).body(), StandardCharsets.ISO_8859_1);
     }
 
     @ParameterizedTest
@@ -176,7 +176,7 @@ class HttpCallsTest {
             })
     @Tag("F-35")
     void anAnswerThatProvesNothingIsNoAnswer(String answer) throws InterruptedException {
-        assertThat(answeredBy(answer)).isInstanceOf(Called.NoAnswer.class);
+        assertThat(answeredBy(answer)).isInstanceOf(CallResult.NoAnswer.class);
         assertThat(connections).hasValue(1);
     }
 
@@ -184,7 +184,7 @@ class HttpCallsTest {
     @Tag("T-42")
     void anEndlessBodyIsCutAtTheLimit() throws InterruptedException {
         assertThat(answeredBy("HTTP/1.1 200 OK\r\n\r\n" + "x".repeat(100_000)))
-                .isInstanceOfSatisfying(Called.Answered.class, answer -> {
+                .isInstanceOfSatisfying(CallResult.Answered.class, answer -> {
                     assertThat(answer.body()).hasSize(1000);
                     assertThat(answer.isCut()).isTrue();
                 });
@@ -193,7 +193,7 @@ class HttpCallsTest {
     @Test
     void anEndlessHeadIsNoAnswer() throws InterruptedException {
         assertThat(answeredBy("HTTP/1.1 200 OK\r\n" + "A: b\r\n".repeat(20_000)))
-                .isInstanceOf(Called.NoAnswer.class);
+                .isInstanceOf(CallResult.NoAnswer.class);
     }
 
     @Test
@@ -211,7 +211,7 @@ class HttpCallsTest {
         };
         long began = System.nanoTime();
         assertThat(post())
-                .isEqualTo(new Called.NoAnswer(
+                .isEqualTo(new CallResult.NoAnswer(
                         Sentence.of("saga-error.no-answer", "2s").causedBy(Cause.TIMEOUT)));
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isBetween(TOTAL.minusMillis(100), TOTAL.plusSeconds(5));
     }
@@ -223,7 +223,7 @@ class HttpCallsTest {
         behaviour = (_, _) -> end.await();
         HttpTarget target = HttpTarget.of(URI.create("http://127.0.0.1:" + server.getLocalPort() + "/x"));
         assertThat(calls.call(new HttpCall("POST", target, List.of(), new byte[64 * 1024 * 1024])))
-                .isEqualTo(new Called.NoAnswer(
+                .isEqualTo(new CallResult.NoAnswer(
                         Sentence.of("saga-error.no-answer", "2s").causedBy(Cause.TIMEOUT)));
     }
 
@@ -236,7 +236,7 @@ class HttpCallsTest {
         }
         assertThat(calls.call(new HttpCall("POST", nobody, List.of(), new byte[0])))
                 .isInstanceOfSatisfying(
-                        Called.NotSent.class,
+                        CallResult.NotSent.class,
                         notSent -> assertThat(notSent.isDeployFault()).isFalse());
     }
 
@@ -247,7 +247,7 @@ class HttpCallsTest {
         });
         HttpTarget target = HttpTarget.of(URI.create("http://no-such-host.invalid/"));
         assertThat(calls.call(new HttpCall("GET", target, List.of(), new byte[0])))
-                .isEqualTo(new Called.NotSent(Sentence.of("saga-error.unknown-host"), true));
+                .isEqualTo(new CallResult.NotSent(Sentence.of("saga-error.unknown-host"), true));
     }
 
     @Test
@@ -257,8 +257,8 @@ class HttpCallsTest {
             write(socket, OK);
             readRequest(socket);
         };
-        assertThat(post()).isInstanceOf(Called.Answered.class);
-        assertThat(post()).isInstanceOf(Called.NoAnswer.class);
+        assertThat(post()).isInstanceOf(CallResult.Answered.class);
+        assertThat(post()).isInstanceOf(CallResult.NoAnswer.class);
         assertThat(connections).hasValue(1);
     }
 
@@ -272,9 +272,9 @@ class HttpCallsTest {
             socket.getInputStream().readAllBytes();
             noticed.countDown();
         };
-        assertThat(post()).isInstanceOf(Called.Answered.class);
+        assertThat(post()).isInstanceOf(CallResult.Answered.class);
         noticed.await();
-        assertThat(post()).isInstanceOf(Called.Answered.class);
+        assertThat(post()).isInstanceOf(CallResult.Answered.class);
         assertThat(connections).hasValue(2);
     }
 
@@ -289,8 +289,8 @@ class HttpCallsTest {
         };
         calls = resolving(NameService.SYSTEM);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (var result : threads.invokeAll(Collections.<Callable<Called>>nCopies(2_000, this::post))) {
-                assertThat(result.get()).isInstanceOf(Called.Answered.class);
+            for (var result : threads.invokeAll(Collections.<Callable<CallResult>>nCopies(2_000, this::post))) {
+                assertThat(result.get()).isInstanceOf(CallResult.Answered.class);
             }
         }
     }
@@ -331,7 +331,7 @@ class HttpCallsTest {
                 var _ = new Socket(silent, listener.getLocalPort());
                 var _ = new Socket(silent, listener.getLocalPort())) {
             calls = resolving(_ -> List.of(silent, server.getInetAddress()));
-            assertThat(post()).isInstanceOf(Called.Answered.class);
+            assertThat(post()).isInstanceOf(CallResult.Answered.class);
         }
     }
 
@@ -349,7 +349,7 @@ class HttpCallsTest {
     @Tag("F-33")
     void aNewConnectionThatIsClosedWithoutAnAnswerIsNotTriedAgain() throws InterruptedException {
         behaviour = (socket, _) -> readRequest(socket);
-        assertThat(post()).isInstanceOf(Called.NoAnswer.class);
+        assertThat(post()).isInstanceOf(CallResult.NoAnswer.class);
         assertThat(connections).hasValue(1);
     }
 
@@ -376,7 +376,7 @@ class HttpCallsTest {
         };
         calls.close();
         calls = calls(Duration.ofMinutes(5));
-        var result = new CompletableFuture<Called>();
+        var result = new CompletableFuture<CallResult>();
         Thread caller = Thread.ofVirtual().start(() -> {
             try {
                 result.complete(post());

@@ -10,7 +10,7 @@ import tallygate.signature.Header;
 
 class RedirectNoteTest {
     private static String note(int status, String location) {
-        return new Called.Answered(status, List.of(new Header("location", location)), new byte[0], false)
+        return new CallResult.Answered(status, List.of(new Header("location", location)), new byte[0], false)
                 .redirectNote()
                 .english();
     }

@@ -10,19 +10,19 @@ import org.junit.jupiter.api.Test;
 import tallygate.callback.Cause;
 import tallygate.callback.Sentence;
 import tallygate.callback.ShopReason;
-import tallygate.callback.outbound.Called;
+import tallygate.callback.outbound.CallResult;
 import tallygate.signature.Header;
 
 /** An explicit rejection is a failure; any inconclusive response is unknown. */
 class ParticipantResponsesTest {
     private static Reply sent(int status, String body, Header... headers) {
         return ParticipantResponses.ofSend(
-                new Called.Answered(status, List.of(headers), body.getBytes(StandardCharsets.UTF_8), false));
+                new CallResult.Answered(status, List.of(headers), body.getBytes(StandardCharsets.UTF_8), false));
     }
 
     private static Reply asked(int status, String body) {
         return ParticipantResponses.ofStatusQuery(
-                new Called.Answered(status, List.of(), body.getBytes(StandardCharsets.UTF_8), false),
+                new CallResult.Answered(status, List.of(), body.getBytes(StandardCharsets.UTF_8), false),
                 Duration.ofSeconds(1));
     }
 
@@ -37,7 +37,7 @@ class ParticipantResponsesTest {
         assertThat(sent(500, "{\"reason\":\"FAILURE\"}")).isInstanceOf(Reply.Unknown.class);
         assertThat(sent(200, "<html>maintenance</html>")).isInstanceOf(Reply.Unknown.class);
         assertThat(sent(408, "")).isInstanceOf(Reply.Unknown.class);
-        assertThat(ParticipantResponses.ofSend(new Called.NoAnswer(
+        assertThat(ParticipantResponses.ofSend(new CallResult.NoAnswer(
                         Sentence.of("saga-error.no-answer", "PT1S").causedBy(Cause.TIMEOUT))))
                 .isInstanceOf(Reply.Unknown.class);
     }
@@ -67,7 +67,7 @@ class ParticipantResponsesTest {
         assertThat(sent(503, "", new Header("Retry-After", "7")))
                 .isEqualTo(new Reply.Later(Sentence.http(503), Duration.ofSeconds(7)));
         assertThat(sent(404, "")).isInstanceOf(Reply.Later.class);
-        assertThat(ParticipantResponses.ofSend(new Called.NotSent(Sentence.verbatim("no connection"), false)))
+        assertThat(ParticipantResponses.ofSend(new CallResult.NotSent(Sentence.verbatim("no connection"), false)))
                 .isInstanceOf(Reply.Later.class);
     }
 

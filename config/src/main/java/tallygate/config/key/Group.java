@@ -14,7 +14,12 @@ import java.util.stream.Stream;
  * @param isOpen whether unknown keys are allowed, to be validated elsewhere
  */
 public record Group(
-        String name, Words words, List<Key<?>> keys, List<Branch> branches, Map<String, String> hints, boolean isOpen) {
+        String name,
+        BilingualText words,
+        List<Key<?>> keys,
+        List<Branch> branches,
+        Map<String, String> hints,
+        boolean isOpen) {
     public Group {
         keys = List.copyOf(keys);
         branches = List.copyOf(branches);
@@ -23,7 +28,7 @@ public record Group(
 
     /** @param message the key of its description in the {@code config} bundle */
     public static Group of(String name, String message, Key<?>... keys) {
-        return new Group(name, Words.of(message), List.of(keys), List.of(), Map.of(), false);
+        return new Group(name, BilingualText.of(message), List.of(keys), List.of(), Map.of(), false);
     }
 
     /** Adds keys that another section shares. */

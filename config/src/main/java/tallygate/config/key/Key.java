@@ -7,7 +7,8 @@ package tallygate.config.key;
  * @param isOfNode whether nodes may differ in it without counting as drift
  * @param words its description
  */
-public record Key<T>(String name, Kind<T> kind, Fallback fallback, Reload reload, boolean isOfNode, Words words) {
+public record Key<T>(
+        String name, Kind<T> kind, Fallback fallback, Reload reload, boolean isOfNode, BilingualText words) {
     /** What applies if a key is omitted. */
     public sealed interface Fallback {
         /** Omitting the key is an error. */
@@ -17,7 +18,7 @@ public record Key<T>(String name, Kind<T> kind, Fallback fallback, Reload reload
         record Value(String text) implements Fallback {}
 
         /** No value, or one derived from other keys. */
-        record Absent(Words note) implements Fallback {}
+        record Absent(BilingualText note) implements Fallback {}
     }
 
     /**
@@ -26,16 +27,16 @@ public record Key<T>(String name, Kind<T> kind, Fallback fallback, Reload reload
      * @param message the key of its description in the {@code config} bundle; the part after the last dot is its name
      */
     public static <T> Key<T> of(String message, Kind<T> kind) {
-        return of(message.substring(message.lastIndexOf('.') + 1), kind, Words.of(message));
+        return of(message.substring(message.lastIndexOf('.') + 1), kind, BilingualText.of(message));
     }
 
     /** Creates an optional key. The bundle's {@code MESSAGE.default} says what applies without it. */
     public static <T> Key<T> optional(String message, Kind<T> kind) {
-        return of(message, kind).orAbsent(Words.of(message + ".default"));
+        return of(message, kind).orAbsent(BilingualText.of(message + ".default"));
     }
 
     /** Creates a required, reloadable key that shares its description with others. */
-    public static <T> Key<T> of(String name, Kind<T> kind, Words description) {
+    public static <T> Key<T> of(String name, Kind<T> kind, BilingualText description) {
         return new Key<>(name, kind, new Fallback.Required(), Reload.LIVE, false, description);
     }
 
@@ -45,7 +46,7 @@ public record Key<T>(String name, Kind<T> kind, Fallback fallback, Reload reload
     }
 
     /** Makes the key optional, with a description of what applies without it. */
-    public Key<T> orAbsent(Words note) {
+    public Key<T> orAbsent(BilingualText note) {
         return new Key<>(name, kind, new Fallback.Absent(note), reload, isOfNode, words);
     }
 

@@ -19,7 +19,7 @@ public interface Kind<T> {
     }
 
     /** A description of the allowed values. */
-    Words allowed();
+    BilingualText allowed();
 
     /** The JSON Schema of the allowed values. */
     Map<String, Object> schema();

@@ -31,7 +31,7 @@ public final class Kinds {
         return TextKind.of(
                 text -> within(DurationText.parse(text), min, max),
                 DurationText::format,
-                Words.of("kinds.duration.format", lower, upper),
+                BilingualText.of("kinds.duration.format", lower, upper),
                 pattern("^[0-9]{1,12} ?(ms|s|m|h|d)$"));
     }
 
@@ -41,7 +41,7 @@ public final class Kinds {
         return TextKind.of(
                 text -> within(Size.parse(text), min, max),
                 Size::toString,
-                Words.of("kinds.size.format", lower, upper),
+                BilingualText.of("kinds.size.format", lower, upper),
                 pattern("^[0-9]{1,12} ?(B|KiB|MiB|GiB)$"));
     }
 
@@ -49,7 +49,7 @@ public final class Kinds {
         return TextKind.of(
                 text -> within(wholeNumber(text), lower, upper),
                 String::valueOf,
-                Words.of("kinds.integer.format", lower, upper),
+                BilingualText.of("kinds.integer.format", lower, upper),
                 Map.of("type", "integer", "minimum", lower, "maximum", upper));
     }
 
@@ -89,7 +89,7 @@ public final class Kinds {
                     return text;
                 },
                 Function.identity(),
-                words.size() == 1 ? Words.same(list) : Words.of("kinds.choice.format", list),
+                words.size() == 1 ? BilingualText.same(list) : BilingualText.of("kinds.choice.format", list),
                 Map.of("enum", words));
     }
 
@@ -106,12 +106,18 @@ public final class Kinds {
 
     public static Kind<BindAddress> bind() {
         return TextKind.of(
-                BindAddress::parse, BindAddress::toString, Words.of("kinds.bind.format"), pattern("^.+:[0-9]{1,5}$"));
+                BindAddress::parse,
+                BindAddress::toString,
+                BilingualText.of("kinds.bind.format"),
+                pattern("^.+:[0-9]{1,5}$"));
     }
 
     public static Kind<List<Cidr>> cidrs() {
         Kind<Cidr> one = TextKind.of(
-                Cidr::parse, Cidr::toString, Words.of("kinds.cidrs.format"), pattern("^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"));
+                Cidr::parse,
+                Cidr::toString,
+                BilingualText.of("kinds.cidrs.format"),
+                pattern("^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"));
         return new ListKind<>(one, 0, 1_000);
     }
 
@@ -119,7 +125,7 @@ public final class Kinds {
         Kind<StatusSet> one = TextKind.of(
                 StatusSet::parse,
                 StatusSet::toString,
-                Words.of("kinds.statuses.format"),
+                BilingualText.of("kinds.statuses.format"),
                 Map.of(
                         "anyOf",
                         List.of(
@@ -133,7 +139,7 @@ public final class Kinds {
         return TextKind.of(
                 Jitter::parse,
                 Jitter::toString,
-                Words.of("kinds.jitter.format"),
+                BilingualText.of("kinds.jitter.format"),
                 pattern("^([0-9]{1,3} ?%|[0-9]{1,12} ?(ms|s|m|h|d)\\.\\.[0-9]{1,12} ?(ms|s|m|h|d))$"));
     }
 
@@ -156,7 +162,7 @@ public final class Kinds {
         return TextKind.of(
                 text -> checked(text, line, otherwise),
                 Function.identity(),
-                Words.of("kinds.line.format", lengthMin, lengthMax),
+                BilingualText.of("kinds.line.format", lengthMin, lengthMax),
                 Map.of("type", List.of("string", "number", "boolean")));
     }
 
@@ -165,7 +171,7 @@ public final class Kinds {
         return TextKind.of(
                 text -> checked(text, Paths.NAME, "is not a name"),
                 Function.identity(),
-                Words.of("kinds.name.format"),
+                BilingualText.of("kinds.name.format"),
                 Map.of("type", List.of("string", "number"), "pattern", "^" + Paths.NAME + "$"));
     }
 
@@ -193,7 +199,9 @@ public final class Kinds {
                             return new Secret(text);
                         },
                         Secret::toString,
-                        lengthMin > 0 ? Words.of("kinds.secret.format") : Words.of("kinds.optional-secret.format"),
+                        lengthMin > 0
+                                ? BilingualText.of("kinds.secret.format")
+                                : BilingualText.of("kinds.optional-secret.format"),
                         Map.of("type", List.of("string", "number", "boolean")))
                 .secret();
     }
@@ -217,13 +225,13 @@ public final class Kinds {
                 text(
                         text -> PemFile.checked(text, blockType),
                         Path::toString,
-                        Words.of("kinds.pem-file.format", blockType),
+                        BilingualText.of("kinds.pem-file.format", blockType),
                         "^.+$"),
                 text -> text.contains("-----BEGIN") ? "-----BEGIN …" : text);
     }
 
     /** A path that is not blank. */
-    public static Kind<Path> path(Words allowed) {
+    public static Kind<Path> path(BilingualText allowed) {
         return text(Kinds::parsePath, Path::toString, allowed, "^.+$");
     }
 
@@ -269,7 +277,7 @@ public final class Kinds {
     }
 
     private static Kind<URI> urlKind(Function<String, URI> parser) {
-        return TextKind.of(parser, URI::toString, Words.of("kinds.url-kind.format"), pattern("^https?://.+$"))
+        return TextKind.of(parser, URI::toString, BilingualText.of("kinds.url-kind.format"), pattern("^https?://.+$"))
                 .withMask(text -> text.replaceAll("//[^/@]*@", "//***@").replaceAll("\\?.*", "?…"));
     }
 
@@ -300,7 +308,7 @@ public final class Kinds {
 
     /** A scalar type with a custom parser. */
     public static <T> Kind<T> text(
-            Function<String, T> parser, Function<T, String> formatter, Words allowed, String jsonPattern) {
+            Function<String, T> parser, Function<T, String> formatter, BilingualText allowed, String jsonPattern) {
         return TextKind.of(parser, formatter, allowed, pattern(jsonPattern));
     }
 

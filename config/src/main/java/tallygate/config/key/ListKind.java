@@ -66,8 +66,8 @@ record ListKind<T>(Kind<T> item, int itemsMin, int itemsMax) implements Kind<Lis
     }
 
     @Override
-    public Words allowed() {
-        return Words.of("list-kind.allowed.format", itemsMin, itemsMax, item.allowed());
+    public BilingualText allowed() {
+        return BilingualText.of("list-kind.allowed.format", itemsMin, itemsMax, item.allowed());
     }
 
     @Override

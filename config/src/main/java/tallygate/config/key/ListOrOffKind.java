@@ -31,8 +31,8 @@ record ListOrOffKind<T>(Kind<List<T>> list) implements Kind<List<T>> {
     }
 
     @Override
-    public Words allowed() {
-        return Words.of("list-or-off-kind.allowed.format", list.allowed());
+    public BilingualText allowed() {
+        return BilingualText.of("list-or-off-kind.allowed.format", list.allowed());
     }
 
     @Override

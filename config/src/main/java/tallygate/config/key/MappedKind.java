@@ -19,7 +19,7 @@ record MappedKind<S, T>(Kind<S> from, Function<S, T> to, Function<T, String> for
     }
 
     @Override
-    public Words allowed() {
+    public BilingualText allowed() {
         return from.allowed();
     }
 

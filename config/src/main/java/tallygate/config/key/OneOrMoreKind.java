@@ -26,8 +26,8 @@ record OneOrMoreKind<T>(Kind<T> item, Kind<List<T>> list) implements Kind<List<T
     }
 
     @Override
-    public Words allowed() {
-        return Words.of("one-or-more-kind.allowed.format", item.allowed());
+    public BilingualText allowed() {
+        return BilingualText.of("one-or-more-kind.allowed.format", item.allowed());
     }
 
     @Override

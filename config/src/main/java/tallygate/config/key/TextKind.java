@@ -19,14 +19,17 @@ record TextKind<T>(
         Function<String, T> parser,
         Function<T, String> formatter,
         UnaryOperator<String> mask,
-        Words allowed,
+        BilingualText allowed,
         Map<String, Object> schema,
         boolean isSecret)
         implements Kind<T> {
     private static final int SHOWN_MAX = 80;
 
     static <T> TextKind<T> of(
-            Function<String, T> parser, Function<T, String> formatter, Words allowed, Map<String, Object> schema) {
+            Function<String, T> parser,
+            Function<T, String> formatter,
+            BilingualText allowed,
+            Map<String, Object> schema) {
         return new TextKind<>(parser, formatter, text -> text, allowed, schema, false);
     }
 

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import tallygate.callback.handler.ToldResults;
+import tallygate.callback.handler.ReportedResults;
 import tallygate.callback.outbound.HttpTarget;
 import tallygate.callback.outbound.Outbound;
 import tallygate.callback.provider.Binding;
@@ -158,7 +158,7 @@ public final class AdminModule {
     private final Supplier<Loading.Loaded> configuration;
     private final Supplier<EndpointBindings> bindings;
     private final Supplier<TaskId> ids;
-    private final ToldResults results;
+    private final ReportedResults results;
     private final SagasApi.Starter sagas;
     private final EndpointService endpoints;
     private final KeyService keyService;
@@ -180,7 +180,7 @@ public final class AdminModule {
             Supplier<Loading.Loaded> configuration,
             Supplier<EndpointBindings> bindings,
             Supplier<TaskId> ids,
-            ToldResults results,
+            ReportedResults results,
             SagasApi.Starter sagas,
             EndpointService endpoints,
             KeyService keyService,
@@ -572,7 +572,7 @@ public final class AdminModule {
     }
 
     private static ConfigSummary.RouteFact summarize(RouteConfig route) {
-        Optional<ProbeParameter> probe = route.care().databaseProbe().map(ProbeParameter::of);
+        Optional<ProbeParameter> probe = route.dispatch().databaseProbe().map(ProbeParameter::of);
         String handler = route.handler().getClass().getSimpleName().replace("HandlerConfig", "");
         if (route.handler() instanceof HttpHandlerConfig http) {
             HttpTarget target = HttpTarget.of(http.url());

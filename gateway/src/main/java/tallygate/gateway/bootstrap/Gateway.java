@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.handler.Handler;
 import tallygate.callback.handler.HandlerTools;
+import tallygate.callback.handler.ReportedResults;
 import tallygate.callback.handler.ResultTokens;
-import tallygate.callback.handler.ToldResults;
 import tallygate.callback.provider.Binding;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
@@ -513,7 +513,7 @@ public final class Gateway {
                 this::configuration,
                 this::bindings,
                 node::newId,
-                new ToldResults(tools.lateResults(), tools.tokens()),
+                new ReportedResults(tools.lateResults(), tools.tokens()),
                 sagas::begin,
                 intake.endpointService(stores.admin()),
                 new KeyService(intake, stores.admin(), stores.rejected(), keyExpiry),

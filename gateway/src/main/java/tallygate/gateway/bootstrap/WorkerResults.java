@@ -18,16 +18,16 @@ record WorkerResults(Supplier<Optional<Worker>> worker, BooleanSupplier isRestor
     }
 
     private LateResults target() {
-        return worker.get().<LateResults>map(Worker::results).orElse((_, _, _) -> LateResults.Taken.AGAIN_LATER);
+        return worker.get().<LateResults>map(Worker::results).orElse((_, _, _) -> LateResults.Settlement.AGAIN_LATER);
     }
 
     @Override
-    public LateResults.Taken settle(long taskId, OptionalInt deliveryNumber, Outcome outcome) {
+    public LateResults.Settlement settle(long taskId, OptionalInt deliveryNumber, Outcome outcome) {
         return target().settle(taskId, deliveryNumber, outcome);
     }
 
     @Override
-    public List<LateResults.Taken> settleAll(List<LateResults.Result> results) {
+    public List<LateResults.Settlement> settleAll(List<LateResults.Result> results) {
         return target().settleAll(results);
     }
 

@@ -32,11 +32,11 @@ final class LateBook implements LateResults {
     }
 
     @Override
-    public Taken settle(long taskId, OptionalInt handOut, Outcome outcome) {
+    public Settlement settle(long taskId, OptionalInt handOut, Outcome outcome) {
         if (isAway) {
             refusals.incrementAndGet();
-            return Taken.AGAIN_LATER;
+            return Settlement.AGAIN_LATER;
         }
-        return settled.putIfAbsent(taskId, outcome) == null ? Taken.APPLIED : Taken.NOT_OURS;
+        return settled.putIfAbsent(taskId, outcome) == null ? Settlement.APPLIED : Settlement.NOT_OURS;
     }
 }

@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.Decimals;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.ingest.commit.DedupCache;
@@ -166,7 +166,7 @@ class ArchitectureTest {
                 .and()
                 .resideInAPackage("tallygate.gateway.ingest..")
                 .should()
-                .callMethod(Judgement.Genuine.class, "success")
+                .callMethod(VerificationResult.Genuine.class, "success")
                 .check(classes);
         noClasses()
                 .that()

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tallygate.callback.PaymentFacts;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.RawRequest;
 
 class FeedTest {
@@ -33,7 +33,7 @@ class FeedTest {
                     .doesNotContainPattern("\"live(mode)?\":\"?true");
             assertThat(shop.endpoint(provider).judge(request, Optional.of(late)))
                     .isInstanceOfSatisfying(
-                            Judgement.Genuine.class,
+                            VerificationResult.Genuine.class,
                             genuine -> assertThat(genuine.events())
                                     .extracting(event -> event.facts().mode())
                                     .containsOnly(PaymentFacts.Mode.TEST));

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CallbackMaker;
@@ -19,11 +19,11 @@ import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.Finding;
 import tallygate.callback.provider.HeldKey;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.Resigner;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.StatementSource;
-import tallygate.callback.provider.explain.Trial;
+import tallygate.callback.provider.VerificationResult;
+import tallygate.callback.provider.explain.VariantCheck;
 import tallygate.callback.provider.query.Queries;
 import tallygate.callback.provider.recipe.ProviderNotes;
 import tallygate.signature.RawRequest;
@@ -71,21 +71,21 @@ final class EndpointProvider implements BoundProvider {
     }
 
     @Override
-    public Judgement judge(RawRequest request, Optional<Instant> at) {
-        Judgement result = verify(request, at);
+    public VerificationResult judge(RawRequest request, Optional<Instant> at) {
+        VerificationResult result = verify(request, at);
         if (queries.state().isPresent()
-                && result instanceof Judgement.Genuine genuine
+                && result instanceof VerificationResult.Genuine genuine
                 && genuine.events().size() == 1
                 && queries.state().get().completes(genuine.events().getFirst())) {
             // The result may be built from the webhook, so only its own redeliveries can share an inquiry.
-            return new Judgement.NeedsConfirmation(
+            return new VerificationResult.NeedsConfirmation(
                     genuine.events().getFirst().eventId(), genuine.events(), genuine.success());
         }
-        if (result instanceof Judgement.Refused refused && refused.reason() == Reason.SIGNATURE_MISSING) {
+        if (result instanceof VerificationResult.Refused refused && refused.reason() == Reason.SIGNATURE_MISSING) {
             Optional<PaymentEvent> claim = queries.state().flatMap(query -> query.unsignedClaim(request));
             if (claim.isPresent()) {
-                return new Judgement.NeedsConfirmation(
-                        claim.get().providerTxnId(), List.of(claim.get()), Answer.empty(ACCEPTED));
+                return new VerificationResult.NeedsConfirmation(
+                        claim.get().providerTxnId(), List.of(claim.get()), CallbackResponse.empty(ACCEPTED));
             }
         }
         return rules.events().apply(result, rules.samples().isOn(request));
@@ -106,9 +106,9 @@ final class EndpointProvider implements BoundProvider {
         return rules.samples().addTo(request);
     }
 
-    private Judgement verify(RawRequest request, Optional<Instant> at) {
-        Judgement judgement = provider.judge(request, at);
-        if (rules.validity().isEmpty() || at.isEmpty() || !(judgement instanceof Judgement.Genuine genuine)) {
+    private VerificationResult verify(RawRequest request, Optional<Instant> at) {
+        VerificationResult judgement = provider.judge(request, at);
+        if (rules.validity().isEmpty() || at.isEmpty() || !(judgement instanceof VerificationResult.Genuine genuine)) {
             return judgement;
         }
         Optional<KeyValidity.Period> period = rules.validity().ofId(provider.keys(), genuine.keyId());
@@ -116,18 +116,18 @@ final class EndpointProvider implements BoundProvider {
             return judgement;
         }
         return verifyWithValidKeys(request, at)
-                .orElseGet(() -> new Judgement.Refused(
+                .orElseGet(() -> new VerificationResult.Refused(
                         Reason.KEY_UNKNOWN,
                         "signed with key " + genuine.keyId() + ", which "
                                 + period.get().why(at.get()),
-                        Answer.empty(REFUSED)));
+                        CallbackResponse.empty(REFUSED)));
     }
 
     /** During key rotation, some providers sign with both keys. */
-    private Optional<Judgement> verifyWithValidKeys(RawRequest request, Optional<Instant> at) {
+    private Optional<VerificationResult> verifyWithValidKeys(RawRequest request, Optional<Instant> at) {
         return withKeysValidAt(at.orElseThrow())
                 .map(rest -> rest.judge(request, at))
-                .filter(Judgement.Genuine.class::isInstance);
+                .filter(VerificationResult.Genuine.class::isInstance);
     }
 
     private Optional<BoundProvider> withKeysValidAt(Instant at) {
@@ -142,10 +142,10 @@ final class EndpointProvider implements BoundProvider {
 
     @Override
     public List<Finding> explain(RawRequest request, Optional<Instant> at) {
-        boolean isGenuine = provider.judge(request, at) instanceof Judgement.Genuine;
-        return isGenuine && judge(request, at) instanceof Judgement.Refused refused
+        boolean isGenuine = provider.judge(request, at) instanceof VerificationResult.Genuine;
+        return isGenuine && judge(request, at) instanceof VerificationResult.Refused refused
                 ? List.of(new Finding(Finding.Cause.WRONG_KEY, refused.detail()))
-                : new Trial(provider, rules.options().publicUrl()).of(request, at);
+                : new VariantCheck(provider, rules.options().publicUrl()).of(request, at);
     }
 
     @Override
@@ -161,7 +161,8 @@ final class EndpointProvider implements BoundProvider {
         };
         // A retired key proves nothing, since it may have leaked.
         return withKeysValidAt(at)
-                .map(valid -> mayBeSigned && valid.judge(request, Optional.empty()) instanceof Judgement.Genuine genuine
+                .map(valid -> mayBeSigned
+                                && valid.judge(request, Optional.empty()) instanceof VerificationResult.Genuine genuine
                         ? genuine.events()
                         : valid.readRejected(request, reason, at))
                 .map(rules.events()::apply)
@@ -174,12 +175,12 @@ final class EndpointProvider implements BoundProvider {
     }
 
     @Override
-    public Optional<Answer> definedSuccess(RawRequest webhook) {
+    public Optional<CallbackResponse> definedSuccess(RawRequest webhook) {
         return provider.definedSuccess(webhook);
     }
 
     @Override
-    public Answer tryAgain() {
+    public CallbackResponse tryAgain() {
         return provider.tryAgain();
     }
 

@@ -6,15 +6,15 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.ForwardingStateQuery;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
+import tallygate.callback.provider.VerificationResult;
 
 /** Applies an endpoint's {@code order-field} and {@code environment} to events, whether they were sent or queried. */
 record EventSettings(List<OrderField> orderFields, EndpointOptions.Environment environment) {
     /** @param isSample the webhook was generated, so its events are tests whatever they say */
-    Judgement apply(Judgement judgement, boolean isSample) {
-        if (!(judgement instanceof Judgement.Genuine genuine)
+    VerificationResult apply(VerificationResult judgement, boolean isSample) {
+        if (!(judgement instanceof VerificationResult.Genuine genuine)
                 || (orderFields.isEmpty() && !environment.holdsTestEvents() && !isSample)) {
             return judgement;
         }
@@ -23,7 +23,7 @@ record EventSettings(List<OrderField> orderFields, EndpointOptions.Environment e
                         .map(event -> event.withFacts(event.facts().withMode(PaymentFacts.Mode.TEST)))
                         .toList()
                 : genuine.events();
-        return new Judgement.Genuine(
+        return new VerificationResult.Genuine(
                 apply(events), genuine.decrypted(), genuine.keyId(), genuine.success(), genuine.probes());
     }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.Problem;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.JsonPath;
 import tallygate.callback.provider.read.JsonReader;
@@ -75,7 +75,7 @@ record OrderField(JsonPath path, boolean isFromRoot) {
             JsonValue value = node.at(path).orElse(node.members().get(String.join(".", path.steps())));
             String order = value == null ? "" : value.scalar();
             if (isFromRoot || !order.isEmpty()) {
-                return EventDraft.clean(order);
+                return EventBuilder.clean(order);
             }
             queue.addAll(node.members().values());
             queue.addAll(elementsOf(node, transaction));

@@ -9,10 +9,10 @@ import tallygate.callback.Announcement;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
@@ -38,7 +38,7 @@ final class AlipayEvents {
     static PaymentEvent read(FormFields fields, byte[] content) {
         String status = fields.text("trade_status");
         String trade = fields.text("trade_no");
-        EventDraft draft = new EventDraft(eventId(fields, content))
+        EventBuilder draft = new EventBuilder(eventId(fields, content))
                 .customer(fields.text("buyer_id"), fields.text("buyer_open_id"))
                 .type(fields.text("notify_type"))
                 .order(fields.text("out_trade_no"))
@@ -73,7 +73,7 @@ final class AlipayEvents {
         } else if (trade.isEmpty() && status.isEmpty()) {
             draft.bizType("notice")
                     .movesNoMoneyIf(!fields.text("service").isEmpty() || type.startsWith("open_app_auth"))
-                    .hold(fields.text("service").equals(GATEWAY_CHECK) ? Judgement.Genuine.PROBE : "");
+                    .hold(fields.text("service").equals(GATEWAY_CHECK) ? VerificationResult.Genuine.PROBE : "");
         } else if (status.equals("TRADE_CLOSED") && !fields.text("gmt_payment").isEmpty()) {
             // A trade that closes after it was paid has been refunded in full.
             draft.announcesTotal(Announcement.Direction.OUT);
@@ -103,7 +103,7 @@ final class AlipayEvents {
     }
 
     /** {@code refund_fee} is the total of all refunds so far. The refund number is unique only within the trade. */
-    private static void refund(EventDraft draft, FormFields fields, String trade) {
+    private static void refund(EventBuilder draft, FormFields fields, String trade) {
         String total = fields.text("refund_fee");
         String number = fields.firstText("out_biz_no", "gmt_refund", "refund_fee");
         draft.bizType("refund")
@@ -113,7 +113,7 @@ final class AlipayEvents {
     }
 
     /** Reads a fund freeze or unfreeze, which collects nothing. The capture arrives as an ordinary trade. */
-    private static void authorisation(EventDraft draft, FormFields fields) {
+    private static void authorisation(EventBuilder draft, FormFields fields) {
         draft.movesNoMoneyIf(true)
                 .order(fields.text("out_order_no"))
                 .transaction(fields.text("auth_no"))
@@ -126,7 +126,7 @@ final class AlipayEvents {
     }
 
     /** Messages to the application gateway carry their fields as JSON in {@code biz_content}. */
-    private static void message(EventDraft draft, FormFields fields) {
+    private static void message(EventBuilder draft, FormFields fields) {
         String method = fields.text("msg_method");
 
         draft.type(method)

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.Finding;
 import tallygate.callback.provider.Finding.Cause;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.RawRequest;
@@ -39,7 +39,7 @@ record AlipayScheme(
     record Certificate(String number, KnownKey key) {}
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         FormFields raw = Forms.parseLatin1(request);
         KnownKey key = verifySignature(raw);
@@ -47,7 +47,7 @@ record AlipayScheme(
         Require.identity("seller_id", options.merchantIds(), fields.text("seller_id"));
         Require.identity("app_id", options.appIds(), fields.text("app_id"));
         byte[] content = isUtf8(raw) ? request.body() : Forms.encode(fields.toMap());
-        return new Judgement.Genuine(
+        return new VerificationResult.Genuine(
                 List.of(AlipayEvents.read(fields, content)), "", key.id(), Alipay.RESPONSES.success());
     }
 

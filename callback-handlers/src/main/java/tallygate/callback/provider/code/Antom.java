@@ -14,9 +14,9 @@ import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
@@ -74,7 +74,7 @@ record Antom(String clientId, Map<String, KnownKey> keys, boolean booksCaptures,
     }
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         String header = Require.header(request, "signature", Reason.SIGNATURE_MISSING);
         String client = Require.header(request, "client-id", Reason.SIGNATURE_MISSING);
@@ -92,7 +92,7 @@ record Antom(String clientId, Map<String, KnownKey> keys, boolean booksCaptures,
                 at,
                 "request-time is not a valid timestamp");
         JsonValue notification = JsonReader.read(request.body());
-        return new Judgement.Genuine(
+        return new VerificationResult.Genuine(
                 List.of(AntomEvents.read(notification, request.body(), booksCaptures)),
                 "",
                 key.id(),

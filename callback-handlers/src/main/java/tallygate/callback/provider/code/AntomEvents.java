@@ -8,7 +8,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
@@ -36,7 +36,7 @@ final class AntomEvents {
         }
         String type = notification.scalarAt("/notifyType");
         String payment = notification.scalarAt("/paymentId");
-        EventDraft draft = draft(id(payment, type, notification), notification, body)
+        EventBuilder draft = draft(id(payment, type, notification), notification, body)
                 .transaction(payment)
                 .occurredAt(Moments.iso(notification.scalarAt("/paymentTime"))
                         .or(() -> Moments.iso(notification.scalarAt("/paymentCreateTime"))));
@@ -63,12 +63,12 @@ final class AntomEvents {
         return draft.build(body);
     }
 
-    private static EventDraft refund(JsonValue notification, byte[] body) {
+    private static EventBuilder refund(JsonValue notification, byte[] body) {
         String refund = notification.scalarAt("/refundId");
         String payment = notification.scalarAt("/paymentId");
         boolean isRefunded = isSuccess(notification)
                 && !notification.scalarAt("/refundStatus").equals("FAIL");
-        EventDraft draft = draft(refund, notification, body)
+        EventBuilder draft = draft(refund, notification, body)
                 .bizType("refund")
                 .payment(payment)
                 .inheritsOrder(!payment.isEmpty()
@@ -90,7 +90,7 @@ final class AntomEvents {
         return order.isEmpty() ? draft : draft.freezeDigest().order(order).inheritsOrder(false);
     }
 
-    private static void capture(EventDraft draft, JsonValue notification, boolean booksCaptures) {
+    private static void capture(EventBuilder draft, JsonValue notification, boolean booksCaptures) {
         String payment = notification.scalarAt("/paymentId");
         amount(draft, notification.member("captureAmount"));
         if (booksCaptures) {
@@ -105,7 +105,7 @@ final class AntomEvents {
     }
 
     /** A dispute is booked when the merchant loses or accepts it. */
-    private static void dispute(EventDraft draft, JsonValue notification) {
+    private static void dispute(EventBuilder draft, JsonValue notification) {
         String id = notification.scalarAt("/disputeId");
         String step = notification.scalarAt("/disputeNotificationType");
         String result = notification.scalarAt("/disputeJudgedResult");
@@ -153,7 +153,7 @@ final class AntomEvents {
         return notification.scalarAt("/result/resultStatus").equals("S");
     }
 
-    private static EventDraft amount(EventDraft draft, JsonValue money) {
+    private static EventBuilder amount(EventBuilder draft, JsonValue money) {
         return draft.amount(money.scalarAt("/value"), AMOUNTS, money.scalarAt("/currency"));
     }
 
@@ -165,8 +165,8 @@ final class AntomEvents {
         return payment + ":" + type + (capture.isEmpty() ? "" : ":" + capture);
     }
 
-    private static EventDraft draft(String id, JsonValue notification, byte[] body) {
-        return new EventDraft(EventIds.orDigest(id, body))
+    private static EventBuilder draft(String id, JsonValue notification, byte[] body) {
+        return new EventBuilder(EventIds.orDigest(id, body))
                 .customer(notification.scalarAt("/pspCustomerInfo/pspCustomerId"))
                 .type(notification.scalarAt("/notifyType"))
                 .order(notification.firstScalar("/paymentRequestId", "/refundRequestId"))

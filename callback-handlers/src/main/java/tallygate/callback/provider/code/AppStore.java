@@ -26,9 +26,9 @@ import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.Resigner;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.CompactJws;
 import tallygate.callback.provider.read.Es256;
 import tallygate.callback.provider.read.JsonReader;
@@ -110,7 +110,7 @@ record AppStore(Map<String, X509Certificate> roots, List<String> bundleIds, Endp
     }
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         CompactJws notification =
                 CompactJws.parse(Require.signature(JsonReader.read(Require.signedBody(request)), "/signedPayload"));
@@ -130,14 +130,16 @@ record AppStore(Map<String, X509Certificate> roots, List<String> bundleIds, Endp
                     transaction.scalarAt("/environment"));
         }
         PaymentEvent event = AppStoreEvents.read(notification.payload(), transaction);
-        return new Judgement.Genuine(
+        return new VerificationResult.Genuine(
                 List.of(event), new String(event.content(), StandardCharsets.UTF_8), root, RESPONSES.success());
     }
 
     /** The notification history holds the signed notifications themselves. */
     @Override
     public List<PaymentEvent> readProven(RawRequest request) throws VerificationException, UnreadableException {
-        return verify(request, Optional.empty()) instanceof Judgement.Genuine genuine ? genuine.events() : List.of();
+        return verify(request, Optional.empty()) instanceof VerificationResult.Genuine genuine
+                ? genuine.events()
+                : List.of();
     }
 
     @Override

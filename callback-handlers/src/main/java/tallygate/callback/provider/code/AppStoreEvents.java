@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.Decimals;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
 import tallygate.callback.provider.read.Moments;
@@ -68,7 +68,7 @@ final class AppStoreEvents {
         boolean isRefund = type.equals("REFUND") || type.equals("REFUND_REVERSED");
         // An upgrade is charged at once. Other changes of plan repeat the current transaction.
         boolean isCharge = CHARGES.contains(type) || subtype.equals("UPGRADE");
-        EventDraft draft = new EventDraft(EventIds.orDigest(notification.scalarAt("/notificationUUID"), content))
+        EventBuilder draft = new EventBuilder(EventIds.orDigest(notification.scalarAt("/notificationUUID"), content))
                 .type(type)
                 .status(subtype)
                 .bizType(isRefund ? "refund" : isCharge ? "payment" : id.isEmpty() ? "notice" : "subscription")
@@ -82,7 +82,7 @@ final class AppStoreEvents {
                         environment.isEmpty()
                                 ? subject.scalarAt("/externalPurchaseId").startsWith("SANDBOX")
                                 : !environment.equals("Production"))
-                .hold(type.equals("TEST") ? Judgement.Genuine.PROBE : "");
+                .hold(type.equals("TEST") ? VerificationResult.Genuine.PROBE : "");
         // The payments of a subscription share this id, so one that lacks the token takes it from another.
         String original = transaction.scalarAt("/originalTransactionId");
         draft.freezeDigest()

@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.callback.provider.read.XmlReader;
@@ -61,7 +61,7 @@ record Braintree(String publicKey, List<HmacKey> keys) implements Scheme {
     }
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         if (request.method().equals("GET")) {
             return challenge(FormFields.decode(request.query(), StandardCharsets.UTF_8));
@@ -77,19 +77,20 @@ record Braintree(String publicKey, List<HmacKey> keys) implements Scheme {
                 k -> matches(k, payload.getBytes(StandardCharsets.US_ASCII), candidates),
                 "none of " + keys.size() + " private keys signed bt_payload of " + payload.length() + " characters");
         byte[] content = Require.base64(payload.replace("\n", ""), "bt_payload");
-        return new Judgement.Genuine(
+        return new VerificationResult.Genuine(
                 List.of(BraintreeEvents.read(XmlReader.read(content), content)), "", key.id(), RESPONSES.success());
     }
 
     /** The endpoint proves that it holds the keys; the response is {@code public key|HMAC of the challenge}. */
-    private Judgement challenge(FormFields query) throws VerificationException {
+    private VerificationResult challenge(FormFields query) throws VerificationException {
         String challenge = query.text("bt_challenge");
         if (!CHALLENGE.matcher(challenge).matches()) {
             throw new VerificationException(
                     Reason.SIGNATURE_MISSING, "a GET without a bt_challenge of 20 to 32 digits");
         }
         byte[] hmac = keys.getFirst().hmac().of(challenge.getBytes(StandardCharsets.US_ASCII));
-        return new Judgement.Handshake(Answer.of(200, "text/plain", publicKey + "|" + WireText.HEX.encode(hmac)));
+        return new VerificationResult.Handshake(
+                CallbackResponse.of(200, "text/plain", publicKey + "|" + WireText.HEX.encode(hmac)));
     }
 
     /** The signatures labelled with our public key. The others belong to the merchant's other API keys. */

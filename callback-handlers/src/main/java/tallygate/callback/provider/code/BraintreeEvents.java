@@ -7,11 +7,11 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.XmlElement;
 import tallygate.signature.HashAlgorithm;
@@ -47,7 +47,7 @@ final class BraintreeEvents {
         XmlElement body = subject.orElse(notification);
         XmlElement transaction = transaction(body);
         String eventId = kind.isEmpty() || timestamp.isEmpty() ? "" : kind + ":" + id + ":" + timestamp;
-        EventDraft draft = new EventDraft(EventIds.orDigest(eventId, content))
+        EventBuilder draft = new EventBuilder(EventIds.orDigest(eventId, content))
                 .customer(
                         textOr(transaction, "customer/id", "transaction/customer/id"),
                         textOr(transaction, "customer/email", "transaction/customer/email"))
@@ -64,7 +64,7 @@ final class BraintreeEvents {
             draft.replaceId(kind + ":" + HashAlgorithm.SHA256.hex(content));
         }
         switch (kind) {
-            case "check" -> draft.hold(Judgement.Genuine.PROBE);
+            case "check" -> draft.hold(VerificationResult.Genuine.PROBE);
             case "transaction_settled", "subscription_charged_successfully" -> settled(draft, transaction);
             case "local_payment_funded" ->
                 body.child("transaction")
@@ -89,7 +89,7 @@ final class BraintreeEvents {
         return transaction.textAt("type").equals("credit");
     }
 
-    private static void settled(EventDraft draft, XmlElement transaction) {
+    private static void settled(EventBuilder draft, XmlElement transaction) {
         // A subscription lists its newest transaction first, even if that one failed.
         if (UNPAID.contains(transaction.textAt("status"))) {
             draft.movesNoMoneyIf(true);
@@ -106,7 +106,7 @@ final class BraintreeEvents {
     }
 
     /** A bank debit can be returned after it has settled. */
-    private static void declined(EventDraft draft, XmlElement transaction, boolean isRefund) {
+    private static void declined(EventBuilder draft, XmlElement transaction, boolean isRefund) {
         String id = transaction.textAt("id");
         if (isRefund) {
             draft.bizType("refund")
@@ -118,7 +118,7 @@ final class BraintreeEvents {
     }
 
     /** A retrieval only asks for information and moves no money. */
-    private static void dispute(EventDraft draft, String kind, XmlElement dispute) {
+    private static void dispute(EventBuilder draft, String kind, XmlElement dispute) {
         String id = dispute.textAt("id");
         boolean isWon = kind.equals("dispute_won");
         String won = dispute.textAt("amount-won");

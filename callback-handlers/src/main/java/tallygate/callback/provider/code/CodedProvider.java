@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.Finding;
 import tallygate.callback.provider.HeldKey;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.Resigner;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
@@ -58,13 +58,14 @@ record CodedProvider(
     }
 
     @Override
-    public Judgement judge(RawRequest request, Optional<Instant> at) {
+    public VerificationResult judge(RawRequest request, Optional<Instant> at) {
         try {
             return scheme.verify(request, at);
         } catch (VerificationException e) {
-            return new Judgement.Refused(e.reason(), e.detail(), responses.refused(), e.lacksHeader());
+            return new VerificationResult.Refused(e.reason(), e.detail(), responses.refused(), e.lacksHeader());
         } catch (UnreadableException e) {
-            return new Judgement.Refused(Reason.BODY_MALFORMED, String.valueOf(e.getMessage()), responses.refused());
+            return new VerificationResult.Refused(
+                    Reason.BODY_MALFORMED, String.valueOf(e.getMessage()), responses.refused());
         }
     }
 
@@ -79,7 +80,7 @@ record CodedProvider(
     }
 
     @Override
-    public Answer tryAgain() {
+    public CallbackResponse tryAgain() {
         return responses.tryAgain();
     }
 

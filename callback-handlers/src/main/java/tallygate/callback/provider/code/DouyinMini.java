@@ -15,12 +15,12 @@ import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
@@ -55,7 +55,7 @@ record DouyinMini(List<Secret> tokens, EndpointOptions options) implements Schem
     }
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         JsonValue outer = JsonReader.read(Require.signedBody(request));
         byte[] signature =
@@ -72,7 +72,7 @@ record DouyinMini(List<Secret> tokens, EndpointOptions options) implements Schem
         Require.identity("appid", options.appIds(), content.scalarAt("/appid"));
         Require.identity("seller_uid", options.merchantIds(), content.scalarAt("/seller_uid"));
         PaymentEvent event = event(outer.scalarAt("/type"), content, message.getBytes(StandardCharsets.UTF_8));
-        return new Judgement.Genuine(List.of(event), "", token.id(), RESPONSES.success());
+        return new VerificationResult.Genuine(List.of(event), "", token.id(), RESPONSES.success());
     }
 
     private static byte[] digest(String timestamp, String nonce, String message, Secret token) {
@@ -86,7 +86,7 @@ record DouyinMini(List<Secret> tokens, EndpointOptions options) implements Schem
         boolean isDone = status.equals("SUCCESS");
         if (type.equals("refund")) {
             String refund = content.scalarAt("/refund_no");
-            EventDraft draft = draft(refund, type, content, bytes)
+            EventBuilder draft = draft(refund, type, content, bytes)
                     .bizType("refund")
                     .payment(content.scalarAt("/order_id"))
                     .transaction(refund)
@@ -98,7 +98,7 @@ record DouyinMini(List<Secret> tokens, EndpointOptions options) implements Schem
         boolean isPayment = type.equals("payment");
         String order = content.scalarAt("/order_id");
         String id = isPayment ? order : type + ":" + order + ":" + content.scalarAt("/settle_no");
-        EventDraft draft = draft(order.isEmpty() ? "" : id, type, content, bytes)
+        EventBuilder draft = draft(order.isEmpty() ? "" : id, type, content, bytes)
                 .bizType(isPayment ? "payment" : "notice")
                 .transaction(order)
                 .amount(content.scalarAt("/total_amount"), AMOUNTS, "CNY");
@@ -109,8 +109,8 @@ record DouyinMini(List<Secret> tokens, EndpointOptions options) implements Schem
                 .build(bytes);
     }
 
-    private static EventDraft draft(String id, String type, JsonValue content, byte[] bytes) {
-        return new EventDraft(EventIds.orDigest(id, bytes))
+    private static EventBuilder draft(String id, String type, JsonValue content, byte[] bytes) {
+        return new EventBuilder(EventIds.orDigest(id, bytes))
                 .type(type)
                 .order(content.scalarAt("/cp_orderno"))
                 .status(content.scalarAt("/status"))

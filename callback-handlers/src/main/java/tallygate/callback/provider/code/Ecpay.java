@@ -16,9 +16,9 @@ import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
@@ -61,12 +61,12 @@ record Ecpay(Secret hashKey, Secret hashIv, HashAlgorithm hash, BlockCipher ciph
     }
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         return Forms.isJson(request) ? encrypted(request) : form(request);
     }
 
-    private Judgement form(RawRequest request) throws VerificationException, UnreadableException {
+    private VerificationResult form(RawRequest request) throws VerificationException, UnreadableException {
         FormFields fields = Forms.parseUnique(request);
         String mac = Forms.signature(fields, MAC);
         byte[] received = Require.decoded(WireText.HEX, mac, "field " + MAC);
@@ -76,7 +76,7 @@ record Ecpay(Secret hashKey, Secret hashIv, HashAlgorithm hash, BlockCipher ciph
         FormFields named = Forms.normalizeNames(fields, EcpayEvents.KNOWN_FIELDS);
         Require.identity("MerchantID", options.merchantIds(), named.text("MerchantID"));
         PaymentEvent event = EcpayEvents.form(named, request.body());
-        return new Judgement.Genuine(List.of(event), "", hashKey.id(), RESPONSES.success());
+        return new VerificationResult.Genuine(List.of(event), "", hashKey.id(), RESPONSES.success());
     }
 
     /** The digest of key, fields and IV, URL-encoded as .NET does. Empty values are included. */
@@ -95,7 +95,7 @@ record Ecpay(Secret hashKey, Secret hashIv, HashAlgorithm hash, BlockCipher ciph
     }
 
     /** There is no MAC. The only authentication is that the content decrypts to the expected JSON. */
-    private Judgement encrypted(RawRequest request) throws VerificationException, UnreadableException {
+    private VerificationResult encrypted(RawRequest request) throws VerificationException, UnreadableException {
         JsonValue outer = JsonReader.read(request.body());
         String data = Require.signature(outer, "/Data");
         String content = WireText.BASE64
@@ -113,7 +113,7 @@ record Ecpay(Secret hashKey, Secret hashIv, HashAlgorithm hash, BlockCipher ciph
         }
         Require.identity("MerchantID", options.merchantIds(), inner.scalarAt("/MerchantID"));
         PaymentEvent event = EcpayEvents.json(inner, content.getBytes(StandardCharsets.UTF_8));
-        return new Judgement.Genuine(List.of(event), content, hashKey.id(), RESPONSES.success());
+        return new VerificationResult.Genuine(List.of(event), content, hashKey.id(), RESPONSES.success());
     }
 
     private static Optional<String> urlDecoded(String text) {

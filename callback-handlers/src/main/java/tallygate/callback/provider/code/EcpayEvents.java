@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Set;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Times;
@@ -45,7 +45,7 @@ final class EcpayEvents {
         boolean isSimulated = fields.text("SimulatePaid").equals("1");
         // Only recurring payments have TotalSuccessTimes. Gwsr is the authorisation number of each.
         String recurrence = fields.text("TotalSuccessTimes").isEmpty() ? "" : fields.text("Gwsr");
-        EventDraft draft = new EventDraft(EventIds.orDigest(id(trade, code, recurrence), body))
+        EventBuilder draft = new EventBuilder(EventIds.orDigest(id(trade, code, recurrence), body))
                 .type("ReturnURL")
                 .bizType(fields.text("LogisticsType").isEmpty() ? "payment" : "logistics")
                 .order(fields.text("MerchantTradeNo"))
@@ -53,7 +53,7 @@ final class EcpayEvents {
                 .status(code)
                 .amount(amount(fields), AMOUNTS, "TWD")
                 .occurredAt(Times.local(fields.text("PaymentDate"), Times.SLASHED, Times.CHINA))
-                .hold(isSimulated ? Judgement.Genuine.PROBE : "");
+                .hold(isSimulated ? VerificationResult.Genuine.PROBE : "");
         fields.fields().stream()
                 .filter(field -> !EXCLUDED_FROM_DIGEST.contains(field.name()))
                 .forEach(field -> draft.digestField(field.name(), field.value()));
@@ -85,7 +85,7 @@ final class EcpayEvents {
         String trade = content.scalarAt("/OrderInfo/TradeNo");
         String code = content.scalarAt("/RtnCode");
         boolean isSimulated = content.scalarAt("/SimulatePaid").equals("1");
-        EventDraft draft = new EventDraft(EventIds.orDigest(id(trade, code, ""), bytes))
+        EventBuilder draft = new EventBuilder(EventIds.orDigest(id(trade, code, ""), bytes))
                 .type("ReturnURL")
                 .order(content.scalarAt("/OrderInfo/MerchantTradeNo"))
                 .transaction(trade)
@@ -93,7 +93,7 @@ final class EcpayEvents {
                 .amount(content.scalarAt("/OrderInfo/TradeAmt"), AMOUNTS, "TWD")
                 .digestField("content", content)
                 .occurredAt(Times.local(content.scalarAt("/OrderInfo/PaymentDate"), Times.SLASHED, Times.CHINA))
-                .hold(isSimulated ? Judgement.Genuine.PROBE : "");
+                .hold(isSimulated ? VerificationResult.Genuine.PROBE : "");
 
         // RtnCode 1 with TradeStatus 0 only reports that an account or payment code was issued.
         boolean isUnpaid = content.scalarAt("/OrderInfo/TradeStatus").equals("0");

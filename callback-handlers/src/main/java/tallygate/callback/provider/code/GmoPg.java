@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.UnreadableException;
@@ -29,7 +29,7 @@ record GmoPg(EndpointOptions options) implements Scheme {
             Definition.unsigned("gmo-pg", "GMO Payment Gateway", RESPONSES, GmoPg::new);
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         FormFields fields = Forms.parseUnique(request, SHIFT_JIS);
         Forms.requireFields(fields, List.of("AccessID"));
@@ -38,7 +38,7 @@ record GmoPg(EndpointOptions options) implements Scheme {
         String status = fields.text("Status");
         // GMO writes JPN for the yen.
         String currency = fields.text("Currency").equals("JPN") ? "JPY" : fields.text("Currency");
-        PaymentEvent claimed = new EventDraft(access + ":" + status)
+        PaymentEvent claimed = new EventBuilder(access + ":" + status)
                 .type(status)
                 .order(fields.text("OrderID"))
                 .transaction(fields.text("TranID"))
@@ -48,6 +48,7 @@ record GmoPg(EndpointOptions options) implements Scheme {
                 .digestField("ErrCode", fields.text("ErrCode"))
                 .occurredAt(Times.local(fields.text("TranDate"), Times.DENSE, Times.JAPAN))
                 .build(request.body());
-        return new Judgement.NeedsConfirmation(access + ":" + claimed.bizId(), List.of(claimed), RESPONSES.success());
+        return new VerificationResult.NeedsConfirmation(
+                access + ":" + claimed.bizId(), List.of(claimed), RESPONSES.success());
     }
 }

@@ -14,9 +14,9 @@ import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.CompactJws;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
@@ -90,7 +90,7 @@ record GooglePlay(
     }
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         CompactJws token = token(request);
         KnownKey key = KnownKey.matching(keys, token.signingInput(), token.signature())
@@ -106,7 +106,7 @@ record GooglePlay(
         Require.present(notification, "/packageName");
         Require.identity("packageName", packageNames, notification.scalarAt("/packageName"));
         PaymentEvent event = GooglePlayEvents.read(push.scalarAt("/message/messageId"), notification, content);
-        return new Judgement.Genuine(
+        return new VerificationResult.Genuine(
                 List.of(event), new String(content, StandardCharsets.UTF_8), key.id(), RESPONSES.success());
     }
 

@@ -4,9 +4,9 @@ import java.util.Map;
 import java.util.Set;
 import tallygate.callback.Announcement;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEvent;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.VerificationResult;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
 
@@ -37,7 +37,7 @@ final class GooglePlayEvents {
         String type = type(notification);
         boolean isVoided = type.equals("voided_purchase");
         String orderId = notification.scalarAt("/voidedPurchaseNotification/orderId");
-        return new EventDraft(messageId)
+        return new EventBuilder(messageId)
                 .type(type)
                 .bizType(isVoided ? "refund" : type.startsWith("subscription.") ? "subscription" : "notice")
                 .transaction(orderId)
@@ -45,7 +45,7 @@ final class GooglePlayEvents {
                 .occurredAt(Moments.epochMillis(notification.scalarAt("/eventTimeMillis")))
                 .digestField("notification", notification)
                 .announces(direction(type), Announcement.ANY)
-                .hold(type.equals("test") ? Judgement.Genuine.PROBE : "")
+                .hold(type.equals("test") ? VerificationResult.Genuine.PROBE : "")
                 .build(content);
     }
 

@@ -15,12 +15,12 @@ import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.callback.provider.read.XmlElement;
@@ -78,7 +78,7 @@ record JdPay(List<KnownKey> keys, BlockCipher cipher, EndpointOptions options) i
     }
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         XmlElement outer = XmlReader.read(Require.signedBody(request));
         String ciphertext = outer.textAt("encrypt");
@@ -100,7 +100,7 @@ record JdPay(List<KnownKey> keys, BlockCipher cipher, EndpointOptions options) i
         byte[] bytes = withoutDeclaration.getBytes(StandardCharsets.UTF_8);
         XmlElement notification = XmlReader.read(bytes);
         Require.identity("merchant", options.merchantIds(), notification.textAt("merchant"));
-        return new Judgement.Genuine(
+        return new VerificationResult.Genuine(
                 List.of(event(notification, bytes)), withoutDeclaration, key.id(), RESPONSES.success());
     }
 
@@ -153,7 +153,7 @@ record JdPay(List<KnownKey> keys, BlockCipher cipher, EndpointOptions options) i
         String status = notification.textAt("status");
         String currency = notification.textAt("payList/pay/currency");
         boolean isRefund = type.equals("1");
-        EventDraft draft = new EventDraft(
+        EventBuilder draft = new EventBuilder(
                         EventIds.orDigest(trade.isEmpty() ? "" : trade + ":" + type + ":" + status, content))
                 .type(type)
                 .bizType(isRefund ? "refund" : "payment")

@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.VerificationResult;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.RawRequest;
@@ -24,7 +24,7 @@ final class LinePay implements Scheme {
             Definition.unsigned("linepay", "LINE Pay", RESPONSES, _ -> new LinePay());
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         FormFields fields = Forms.requireUnique(FormFields.decode(request.query(), StandardCharsets.UTF_8));
         String transaction = fields.text("transactionId");
@@ -32,12 +32,12 @@ final class LinePay implements Scheme {
         if (!transaction.matches("[0-9]{1,24}")) {
             throw new VerificationException(Reason.BODY_MALFORMED, "the query has no transactionId");
         }
-        PaymentEvent claimed = new EventDraft(transaction)
+        PaymentEvent claimed = new EventBuilder(transaction)
                 .type("confirm")
                 .order(fields.text("orderId"))
                 .transaction(transaction)
                 .build(request.query().getBytes(StandardCharsets.UTF_8));
-        return new Judgement.NeedsConfirmation(
+        return new VerificationResult.NeedsConfirmation(
                 transaction + ":" + claimed.bizId(), List.of(claimed), RESPONSES.success());
     }
 }

@@ -17,12 +17,12 @@ import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
@@ -68,7 +68,7 @@ record NewebPay(Secret hashKey, Secret hashIv, BlockCipher cipher, EndpointOptio
     }
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         FormFields fields = Forms.parseUnique(request);
         String sha = Forms.signature(fields, "TradeSha");
@@ -88,7 +88,7 @@ record NewebPay(Secret hashKey, Secret hashIv, BlockCipher cipher, EndpointOptio
                         Reason.DECRYPT_FAILED, "HashKey and HashIV cannot decrypt TradeInfo"));
         UnaryOperator<String> field = fieldsOf(content);
         Require.identity("MerchantID", options.merchantIds(), field.apply("MerchantID"));
-        return new Judgement.Genuine(
+        return new VerificationResult.Genuine(
                 List.of(event(field, content)),
                 new String(content, StandardCharsets.UTF_8),
                 hashKey.id(),
@@ -112,7 +112,7 @@ record NewebPay(Secret hashKey, Secret hashIv, BlockCipher cipher, EndpointOptio
         boolean isPaid = status.equals("SUCCESS") && !payTime.isEmpty();
         // Issuing an account number is a separate event; the payment follows under the same trade number.
         String id = trade.isEmpty() || !status.equals("SUCCESS") || isPaid ? trade : trade + ":issued";
-        EventDraft draft = new EventDraft(EventIds.orDigest(id, content))
+        EventBuilder draft = new EventBuilder(EventIds.orDigest(id, content))
                 .type(field.apply("PaymentType"))
                 .order(field.apply("MerchantOrderNo"))
                 .transaction(trade)

@@ -14,10 +14,10 @@ import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEvent;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.VerificationResult;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.HashAlgorithm;
@@ -92,7 +92,7 @@ record Opayo(String vendor, Secret key, Responses responses) implements Scheme {
     }
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         FormFields fields = Forms.parseUnique(request);
         byte[] received = Require.decoded(WireText.HEX, Forms.signature(fields, "VPSSignature"), "field VPSSignature");
@@ -100,7 +100,8 @@ record Opayo(String vendor, Secret key, Responses responses) implements Scheme {
                 MessageDigest.isEqual(signature(fields::text, key), received),
                 "vendor and security-key did not sign these " + fields.fields().size()
                         + " fields; each transaction has its own security key");
-        return new Judgement.Genuine(List.of(event(fields, request.body())), "", key.id(), responses.success());
+        return new VerificationResult.Genuine(
+                List.of(event(fields, request.body())), "", key.id(), responses.success());
     }
 
     private byte[] signature(UnaryOperator<String> fields, Secret key) {
@@ -114,7 +115,7 @@ record Opayo(String vendor, Secret key, Responses responses) implements Scheme {
     private static PaymentEvent event(FormFields fields, byte[] body) {
         String transaction = fields.text("VPSTxId");
         String status = fields.text("Status");
-        EventDraft draft = new EventDraft(
+        EventBuilder draft = new EventBuilder(
                         EventIds.orDigest(transaction.isEmpty() ? "" : transaction + ":" + status, body))
                 .type(status)
                 .order(fields.text("VendorTxCode"))

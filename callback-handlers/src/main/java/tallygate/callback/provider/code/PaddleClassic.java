@@ -17,12 +17,12 @@ import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.UnreadableException;
@@ -60,7 +60,7 @@ record PaddleClassic(List<KnownKey> keys) implements Scheme {
     }
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         FormFields fields = Forms.parseUnique(request);
         byte[] signature = Require.decoded(WireText.BASE64, Forms.signature(fields, SIGNATURE), "field " + SIGNATURE);
@@ -69,7 +69,8 @@ record PaddleClassic(List<KnownKey> keys) implements Scheme {
                 keys,
                 candidate -> candidate.verifies(signed, signature),
                 "no key signed these " + fields.fields().size() + " fields");
-        return new Judgement.Genuine(List.of(event(fields, request.body())), "", key.id(), RESPONSES.success());
+        return new VerificationResult.Genuine(
+                List.of(event(fields, request.body())), "", key.id(), RESPONSES.success());
     }
 
     /** PHP's serialize() of an array of texts, sorted by name; lengths count bytes. */
@@ -94,7 +95,7 @@ record PaddleClassic(List<KnownKey> keys) implements Scheme {
         String order = fields.text("order_id");
         String passthrough = fields.text("passthrough");
         boolean isRefund = type.endsWith("_refunded");
-        EventDraft draft = new EventDraft(EventIds.orDigest(fields.text("alert_id"), body))
+        EventBuilder draft = new EventBuilder(EventIds.orDigest(fields.text("alert_id"), body))
                 .customer(fields.text("user_id"), fields.text("email"))
                 .type(type)
                 .bizType(isRefund ? "refund" : type.contains("payment") ? "payment" : "notice")

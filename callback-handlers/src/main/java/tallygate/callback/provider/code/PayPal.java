@@ -17,9 +17,9 @@ import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.EndpointOptions.Environment;
 import tallygate.callback.provider.Finding;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.UnreadableException;
@@ -119,7 +119,7 @@ record PayPal(String webhookId, List<Signer> signers, Optional<String> trustErro
     }
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         String sig = Require.header(request, "PAYPAL-TRANSMISSION-SIG", Reason.SIGNATURE_MISSING);
         String id = Require.header(request, "PAYPAL-TRANSMISSION-ID", Reason.SIGNATURE_MISSING);
@@ -140,7 +140,7 @@ record PayPal(String webhookId, List<Signer> signers, Optional<String> trustErro
                 "simulator event signed for the webhook id WEBHOOK_ID; environment: test accepts and holds it");
         ReplayWindow.checkIfConfigured(
                 options, Moments.iso(time), at, "the transmission time is not a valid timestamp");
-        return new Judgement.Genuine(
+        return new VerificationResult.Genuine(
                 List.of(PayPalEvents.read(JsonReader.read(request.body()), request.body(), isSimulated, options)),
                 "",
                 key.orElseThrow().id(),

@@ -12,7 +12,7 @@ import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.PayPalLinks;
@@ -52,7 +52,7 @@ final class PayPalEvents {
         Require.identity("payee", options.merchantIds(), resource.scalarAt("/payee/merchant_id"));
         // The payer of a refund is the merchant.
         JsonValue buyer = resource.member(type.startsWith("CHECKOUT.ORDER.") ? "payer" : "subscriber");
-        EventDraft draft = new EventDraft(EventIds.orDigest(event.scalarAt("/id"), body))
+        EventBuilder draft = new EventBuilder(EventIds.orDigest(event.scalarAt("/id"), body))
                 .customer(buyer.scalarAt("/payer_id"), buyer.scalarAt("/email_address"))
                 .type(type)
                 .bizType(bizType(type))
@@ -81,7 +81,7 @@ final class PayPalEvents {
     }
 
     /** Ties the event to its payment and order, which each kind of resource names in a different place. */
-    private static void link(EventDraft draft, String type, JsonValue resource) {
+    private static void link(EventBuilder draft, String type, JsonValue resource) {
         String id = resource.scalarAt("/id");
         if (type.startsWith("CUSTOMER.DISPUTE.")) {
             draft.payment(resource.scalarAt("/disputed_transactions/0/seller_transaction_id"))
@@ -110,7 +110,7 @@ final class PayPalEvents {
         }
     }
 
-    private static void effect(EventDraft draft, String type, String id, JsonValue resource) {
+    private static void effect(EventBuilder draft, String type, String id, JsonValue resource) {
         String status = LetterCase.lower(resource.firstScalar("/status", "/state"));
         String ifCompleted = COMPLETED.contains(status) ? id : "";
         draft.movesNoMoneyIf(NOT_EXECUTED.contains(status));
@@ -143,7 +143,7 @@ final class PayPalEvents {
     }
 
     /** The payment is booked from its capture or sale. */
-    private static void announcePayment(EventDraft draft, String payment) {
+    private static void announcePayment(EventBuilder draft, String payment) {
         draft.movesNoMoneyIf(true);
         if (!payment.isEmpty()) {
             draft.payment(payment).announces(Announcement.Direction.IN, payment);

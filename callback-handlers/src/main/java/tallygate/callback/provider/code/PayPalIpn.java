@@ -11,11 +11,11 @@ import java.util.Set;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.UnreadableException;
@@ -40,7 +40,7 @@ record PayPalIpn(EndpointOptions options) implements Scheme {
             Definition.unsigned("paypal-ipn", "PayPal IPN", RESPONSES, PayPalIpn::new);
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         FormFields fields = Forms.requireUnique(FormFields.decodeBy(request.body(), "charset", DEFAULT_CHARSET));
         Require.identity("receiver_id", options.merchantIds(), fields.text("receiver_id"));
@@ -48,7 +48,7 @@ record PayPalIpn(EndpointOptions options) implements Scheme {
         PaymentEvent claimed = claim(fields, content);
         // PayPal validates one body, not a transaction, so only identical notifications can share an inquiry.
         String hint = claimed.providerTxnId() + ":" + HashAlgorithm.SHA256.hex(request.body());
-        return new Judgement.NeedsConfirmation(hint, List.of(claimed), RESPONSES.success());
+        return new VerificationResult.NeedsConfirmation(hint, List.of(claimed), RESPONSES.success());
     }
 
     /**
@@ -60,7 +60,7 @@ record PayPalIpn(EndpointOptions options) implements Scheme {
         String status = fields.text("payment_status");
         boolean isRefund = status.equals("Refunded");
         String invoice = fields.text("invoice");
-        EventDraft draft = new EventDraft(
+        EventBuilder draft = new EventBuilder(
                         EventIds.orDigest(transaction.isEmpty() ? "" : transaction + ":" + status, content))
                 .type(fields.text("txn_type"))
                 .bizType(isRefund ? "refund" : "payment")
@@ -107,7 +107,7 @@ record PayPalIpn(EndpointOptions options) implements Scheme {
     }
 
     /** The settlement of a dispute. Its sign tells who won. */
-    private static void adjustment(EventDraft draft, String transaction, boolean isDebit) {
+    private static void adjustment(EventBuilder draft, String transaction, boolean isDebit) {
         draft.bizType("dispute");
         if (isDebit) {
             draft.effect(EffectKind.CHARGED_BACK, transaction);

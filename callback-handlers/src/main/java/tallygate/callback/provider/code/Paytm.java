@@ -17,12 +17,12 @@ import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonSlice;
@@ -87,12 +87,12 @@ record Paytm(String keyId, BlockCipher cipher, EndpointOptions options) implemen
     }
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         PaymentEvent event = Forms.isJson(request)
                 ? verifyJson(request.body())
                 : verifyForm(Forms.parseUnique(request), request.body());
-        return new Judgement.Genuine(List.of(event), "", keyId, RESPONSES.success());
+        return new VerificationResult.Genuine(List.of(event), "", keyId, RESPONSES.success());
     }
 
     private PaymentEvent verifyJson(byte[] body) throws VerificationException, UnreadableException {
@@ -161,7 +161,7 @@ record Paytm(String keyId, BlockCipher cipher, EndpointOptions options) implemen
         String currency = field.apply("currency");
         boolean isRefund = !refundId.isEmpty();
         String subject = isRefund ? refundId : order;
-        EventDraft draft = new EventDraft(EventIds.orDigest(subject.isEmpty() ? "" : subject + ":" + status, body))
+        EventBuilder draft = new EventBuilder(EventIds.orDigest(subject.isEmpty() ? "" : subject + ":" + status, body))
                 .type(type.isEmpty() ? "SALE" : type)
                 .bizType(isRefund ? "refund" : "payment")
                 .order(order)

@@ -13,9 +13,9 @@ import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
@@ -82,13 +82,13 @@ record PhonePe(Optional<Secret> authorization, Map<String, Secret> salts, boolea
     }
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         boolean isLegacyCallback = !request.headerValues("X-VERIFY").isEmpty();
         return isLegacyCallback || authorization.isEmpty() ? bySalt(request) : byPassword(request, authorization.get());
     }
 
-    private Judgement byPassword(RawRequest request, Secret expected)
+    private VerificationResult byPassword(RawRequest request, Secret expected)
             throws VerificationException, UnreadableException {
         String received = Require.header(request, "Authorization", Reason.SIGNATURE_MISSING);
         Require.signatureMatches(
@@ -100,10 +100,10 @@ record PhonePe(Optional<Secret> authorization, Map<String, Secret> salts, boolea
         }
         Require.identity("merchantId", options.merchantIds(), notification.scalarAt("/payload/merchantId"));
         PaymentEvent event = PhonePeEvents.webhook(notification, request.body(), trustsBody);
-        return new Judgement.Genuine(List.of(event), "", expected.id(), RESPONSES.success());
+        return new VerificationResult.Genuine(List.of(event), "", expected.id(), RESPONSES.success());
     }
 
-    private Judgement bySalt(RawRequest request) throws VerificationException, UnreadableException {
+    private VerificationResult bySalt(RawRequest request) throws VerificationException, UnreadableException {
         String header = Require.header(request, "X-VERIFY", Reason.SIGNATURE_MISSING);
         int separator = header.indexOf(SEPARATOR);
         if (separator < 0) {
@@ -124,7 +124,7 @@ record PhonePe(Optional<Secret> authorization, Map<String, Secret> salts, boolea
         byte[] content = Require.base64(response, "the response");
         JsonValue notification = JsonReader.read(content);
         Require.identity("merchantId", options.merchantIds(), notification.scalarAt("/data/merchantId"));
-        return new Judgement.Genuine(
+        return new VerificationResult.Genuine(
                 List.of(PhonePeEvents.callback(notification, content)), "", index, RESPONSES.success());
     }
 

@@ -6,7 +6,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonValue;
 
 /** Reads PhonePe's notifications in both formats: current webhooks and legacy callbacks. Amounts are in paise. */
@@ -38,7 +38,7 @@ final class PhonePeEvents {
         boolean isCompleted = state.equals("COMPLETED");
         boolean isBooked =
                 isTrusted && isCompleted && COMPLETION_TYPE.matcher(type).matches();
-        return new EventDraft(EventIds.orDigest(subject.isEmpty() ? "" : subject + ":" + type + ":" + state, body))
+        return new EventBuilder(EventIds.orDigest(subject.isEmpty() ? "" : subject + ":" + type + ":" + state, body))
                 .type(type)
                 .bizType(isRefund ? "refund" : "payment")
                 .order(order)
@@ -63,7 +63,7 @@ final class PhonePeEvents {
         // A refund has the same code and state. It names neither an instrument nor its payment, so it is only reported.
         boolean isRefund = isCompleted
                 && notification.scalarAt("/data/paymentInstrument/type").isEmpty();
-        EventDraft draft = new EventDraft(EventIds.orDigest(order.isEmpty() ? "" : order + ":" + code, content))
+        EventBuilder draft = new EventBuilder(EventIds.orDigest(order.isEmpty() ? "" : order + ":" + code, content))
                 .type(code)
                 .order(order)
                 .transaction(transaction)

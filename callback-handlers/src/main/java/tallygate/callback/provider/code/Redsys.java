@@ -20,12 +20,12 @@ import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.Times;
@@ -115,7 +115,7 @@ record Redsys(List<Key> keys, EndpointOptions options) implements Scheme {
     }
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         FormFields fields = withLowerCaseNames(Forms.parseUnique(request));
         String signature = Forms.signature(fields, "ds_signature");
@@ -145,7 +145,7 @@ record Redsys(List<Key> keys, EndpointOptions options) implements Scheme {
                 "none of " + keys.size() + " keys, derived for this order, signed these " + signed.length
                         + " characters");
         Require.identity("Ds_MerchantCode", options.merchantIds(), values.getOrDefault("ds_merchantcode", ""));
-        return new Judgement.Genuine(List.of(event(values, content)), "", key.id(), RESPONSES.success());
+        return new VerificationResult.Genuine(List.of(event(values, content)), "", key.id(), RESPONSES.success());
     }
 
     /** Both alphabets are in use, with and without padding. */
@@ -182,7 +182,7 @@ record Redsys(List<Key> keys, EndpointOptions options) implements Scheme {
         String authorisation = values.getOrDefault("ds_authorisationcode", "").strip();
         String type = values.getOrDefault("ds_transactiontype", "");
         boolean isRefund = type.equals(REFUND);
-        EventDraft draft = new EventDraft(order + ":" + type + ":" + response + ":" + authorisation)
+        EventBuilder draft = new EventBuilder(order + ":" + type + ":" + response + ":" + authorisation)
                 .type(type)
                 .bizType(isRefund ? "refund" : "payment")
                 .order(order)

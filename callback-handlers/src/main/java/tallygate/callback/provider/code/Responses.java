@@ -3,7 +3,7 @@ package tallygate.callback.provider.code;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Predicate;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.callback.provider.read.XmlReader;
@@ -13,25 +13,32 @@ import tallygate.callback.provider.read.XmlReader;
  *
  * @param successTest which bodies the provider takes for success; empty if it reads only the status
  */
-record Responses(Answer success, Answer refused, Answer tryAgain, Optional<Predicate<String>> successTest) {
+record Responses(
+        CallbackResponse success,
+        CallbackResponse refused,
+        CallbackResponse tryAgain,
+        Optional<Predicate<String>> successTest) {
     private static final int REFUSED_STATUS = 401;
     private static final int TRY_AGAIN_STATUS = 503;
 
-    Responses(Answer success, Answer refused, Answer tryAgain) {
+    Responses(CallbackResponse success, CallbackResponse refused, CallbackResponse tryAgain) {
         this(success, refused, tryAgain, Optional.empty());
     }
 
     /** Responds 200 with the success body, and 401 or 503 with the failure body. */
     static Responses of(String contentType, String success, String failure) {
         return new Responses(
-                Answer.of(200, contentType, success),
-                Answer.of(REFUSED_STATUS, contentType, failure),
-                Answer.of(TRY_AGAIN_STATUS, contentType, failure));
+                CallbackResponse.of(200, contentType, success),
+                CallbackResponse.of(REFUSED_STATUS, contentType, failure),
+                CallbackResponse.of(TRY_AGAIN_STATUS, contentType, failure));
     }
 
     /** For providers that ignore the response body. */
     static Responses statusOnly() {
-        return new Responses(Answer.empty(200), Answer.empty(REFUSED_STATUS), Answer.empty(TRY_AGAIN_STATUS));
+        return new Responses(
+                CallbackResponse.empty(200),
+                CallbackResponse.empty(REFUSED_STATUS),
+                CallbackResponse.empty(TRY_AGAIN_STATUS));
     }
 
     Responses accepting(Predicate<String> body) {

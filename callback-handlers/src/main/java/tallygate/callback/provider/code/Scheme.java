@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.Finding;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.RawRequest;
 
@@ -17,7 +17,8 @@ interface Scheme {
      * @throws VerificationException if verification fails
      * @throws UnreadableException if the request is malformed
      */
-    Judgement verify(RawRequest request, Optional<Instant> at) throws VerificationException, UnreadableException;
+    VerificationResult verify(RawRequest request, Optional<Instant> at)
+            throws VerificationException, UnreadableException;
 
     /** Diagnoses a rejection. Not for the hot path. */
     default List<Finding> explain(RawRequest request, Optional<Instant> at) {

@@ -14,9 +14,9 @@ import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
@@ -59,19 +59,19 @@ record Toss(List<HmacKey> keys, List<Secret> depositSecrets) implements Scheme {
     }
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         JsonValue notification = JsonReader.read(request.body());
         String type = notification.scalarAt("/eventType");
         Optional<String> id = Require.optionalHeader(request, ID);
         if (SIGNED.contains(type) || !request.headerValues(SIGNATURE).isEmpty()) {
             String key = signedBy(request);
-            return new Judgement.Genuine(
+            return new VerificationResult.Genuine(
                     List.of(TossEvents.entity(notification, request.body(), id)), "", key, RESPONSES.success());
         }
         if (type.equals(DEPOSIT) && !depositSecrets.isEmpty()) {
             Secret secret = depositSecret(notification);
-            return new Judgement.Genuine(
+            return new VerificationResult.Genuine(
                     List.of(TossEvents.deposit(notification, request.body(), id)),
                     "",
                     secret.id(),
@@ -79,7 +79,7 @@ record Toss(List<HmacKey> keys, List<Secret> depositSecrets) implements Scheme {
         }
         PaymentEvent claimed = TossEvents.claim(notification, request.body());
         String hint = claimed.providerTxnId().isEmpty() ? claimed.eventId() : claimed.providerTxnId();
-        return new Judgement.NeedsConfirmation(hint, List.of(claimed), RESPONSES.success());
+        return new VerificationResult.NeedsConfirmation(hint, List.of(claimed), RESPONSES.success());
     }
 
     private String signedBy(RawRequest request) throws VerificationException {

@@ -8,7 +8,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Times;
 
@@ -24,7 +24,7 @@ final class TossEvents {
         String type = notification.scalarAt("/eventType");
         String entity = notification.scalarAt("/entityBody/id");
         String status = notification.scalarAt("/entityBody/status");
-        EventDraft draft = draft(notification, body, id.orElse(notification.scalarAt("/eventId")))
+        EventBuilder draft = draft(notification, body, id.orElse(notification.scalarAt("/eventId")))
                 .bizType(type.startsWith("payout.") ? "payout" : "notice")
                 .order(notification.scalarAt("/entityBody/refPayoutId"))
                 .transaction(entity)
@@ -78,8 +78,8 @@ final class TossEvents {
                 .build(body);
     }
 
-    private static EventDraft draft(JsonValue notification, byte[] body, String id) {
-        return new EventDraft(EventIds.orDigest(id, body))
+    private static EventBuilder draft(JsonValue notification, byte[] body, String id) {
+        return new EventBuilder(EventIds.orDigest(id, body))
                 .type(notification.scalarAt("/eventType"))
                 .occurredAt(Times.local(notification.scalarAt("/createdAt"), Times.ISO_LOCAL, Times.KOREA));
     }

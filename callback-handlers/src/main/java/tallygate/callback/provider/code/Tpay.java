@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
@@ -19,12 +19,12 @@ import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
@@ -51,7 +51,9 @@ record Tpay(List<KnownKey> keys, List<Secret> securityCodes, String certificateU
 
     /** Never respond FALSE: it triggers a refund for merchants with two-step payments. */
     private static final Responses RESPONSES = new Responses(
-                    Answer.of(200, "text/plain", "TRUE"), Answer.empty(401), Answer.empty(503))
+                    CallbackResponse.of(200, "text/plain", "TRUE"),
+                    CallbackResponse.empty(401),
+                    CallbackResponse.empty(503))
             .accepting("TRUE"::equals);
 
     static final ProviderDefinition DEFINITION = Definition.signed(
@@ -84,7 +86,7 @@ record Tpay(List<KnownKey> keys, List<Secret> securityCodes, String certificateU
     }
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         String text = Require.header(request, "X-JWS-Signature", Reason.SIGNATURE_MISSING);
         DetachedJws jws = DetachedJws.parse(text)
@@ -97,7 +99,7 @@ record Tpay(List<KnownKey> keys, List<Secret> securityCodes, String certificateU
                 "no key signed the JWS over these " + request.body().length + " bytes");
         PaymentEvent event =
                 Forms.isJson(request) ? notice(request.body()) : payment(Forms.parseUnique(request), request.body());
-        return new Judgement.Genuine(List.of(event), "", key.id(), RESPONSES.success());
+        return new VerificationResult.Genuine(List.of(event), "", key.id(), RESPONSES.success());
     }
 
     /** The algorithm is what the endpoint expects, never what the header asks for. */
@@ -137,7 +139,7 @@ record Tpay(List<KnownKey> keys, List<Secret> securityCodes, String certificateU
     static PaymentEvent event(FormFields fields, byte[] body) {
         String transaction = fields.text("tr_id");
         String status = fields.text("tr_status");
-        EventDraft draft = new EventDraft(
+        EventBuilder draft = new EventBuilder(
                         EventIds.orDigest(transaction.isEmpty() ? "" : transaction + ":" + status, body))
                 .customer(fields.text("tr_email"))
                 .type(status)
@@ -172,7 +174,7 @@ record Tpay(List<KnownKey> keys, List<Secret> securityCodes, String certificateU
     /** Tokens, aliases and the like come as JSON. */
     private static PaymentEvent notice(byte[] body) throws UnreadableException {
         JsonValue notification = JsonReader.read(body);
-        return new EventDraft(EventIds.orDigest("", body))
+        return new EventBuilder(EventIds.orDigest("", body))
                 .type(notification.scalarAt("/type"))
                 .bizType("notice")
                 .movesNoMoneyIf(true)

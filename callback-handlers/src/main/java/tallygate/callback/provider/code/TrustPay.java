@@ -14,13 +14,13 @@ import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.Decimals;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
@@ -50,7 +50,7 @@ record TrustPay(List<HmacKey> keys) implements Scheme {
     }
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         JsonValue notification = JsonReader.read(Require.signedBody(request));
         byte[] signature =
@@ -61,7 +61,8 @@ record TrustPay(List<HmacKey> keys) implements Scheme {
                 k -> k.hmac().matches(signature, signed),
                 "none of " + keys.size() + " keys signed these " + signed.length + " bytes of values");
         checkComplete(notification);
-        return new Judgement.Genuine(List.of(event(notification, request.body())), "", key.id(), RESPONSES.success());
+        return new VerificationResult.Genuine(
+                List.of(event(notification, request.body())), "", key.id(), RESPONSES.success());
     }
 
     /** Field names are not signed, so a renamed field must not pass as an absent one. */
@@ -121,7 +122,7 @@ record TrustPay(List<HmacKey> keys) implements Scheme {
         String status = notification.scalarAt("/PaymentInformation/Status");
         String direction = notification.scalarAt("/PaymentInformation/CreditDebitIndicator");
         boolean isDebit = direction.equals("DBIT");
-        EventDraft draft = new EventDraft(EventIds.orDigest(
+        EventBuilder draft = new EventBuilder(EventIds.orDigest(
                         payment.isEmpty() ? "" : payment + ":" + status + (isDebit ? ":" + direction : ""), body))
                 .type(status)
                 .bizType(isDebit ? "refund" : "payment")

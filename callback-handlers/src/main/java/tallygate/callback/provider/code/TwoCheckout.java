@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.UnreadableException;
@@ -69,7 +69,7 @@ record TwoCheckout(List<Secret> secrets) implements Scheme {
     }
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         FormFields fields = FormFields.decode(request.body(), StandardCharsets.UTF_8);
         checkRepeated(fields);
@@ -83,7 +83,7 @@ record TwoCheckout(List<Secret> secrets) implements Scheme {
                 s -> matches(variant, s, signature, plain) || matches(variant, s, signature, stripped),
                 "none of " + secrets.size() + " keys signed these " + plain.length + " bytes as " + variant.field);
         Forms.requireFields(fields, TwoCheckoutEvents.REQUIRED_FIELDS);
-        return new Judgement.Genuine(
+        return new VerificationResult.Genuine(
                 List.of(TwoCheckoutEvents.read(fields, request.body())),
                 "",
                 secret.id(),
@@ -133,7 +133,7 @@ record TwoCheckout(List<Secret> secrets) implements Scheme {
     /**
      * The signed receipt: an HMAC over the first product's id and name, the notification's date and the receipt's date.
      */
-    private static Answer receipt(Variant variant, Secret secret, FormFields fields, Optional<Instant> at) {
+    private static CallbackResponse receipt(Variant variant, Secret secret, FormFields fields, Optional<Instant> at) {
         String date =
                 at.map(now -> Times.text(now, Times.DENSE, ZoneOffset.UTC)).orElse(fields.text("IPN_DATE"));
         StringBuilder text = new StringBuilder();
@@ -146,7 +146,7 @@ record TwoCheckout(List<Secret> secrets) implements Scheme {
         String body = variant == Variant.MD5
                 ? "<EPAYMENT>" + date + "|" + hex + "</EPAYMENT>"
                 : "<sig algo=\"" + variant.receiptName + "\" date=\"" + date + "\">" + hex + "</sig>";
-        return Answer.of(200, "text/html", body);
+        return CallbackResponse.of(200, "text/html", body);
     }
 
     private static String first(FormFields fields, String name) {

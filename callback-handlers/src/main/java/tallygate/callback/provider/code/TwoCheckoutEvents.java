@@ -13,7 +13,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.Times;
 
@@ -41,7 +41,7 @@ final class TwoCheckoutEvents {
         String type = fields.sole("MESSAGE_TYPE").filter(t -> !t.isEmpty()).orElse(status);
         String reference = fields.text("REFNO");
 
-        EventDraft draft = new EventDraft(EventIds.orDigest(id(fields, status, reference), body))
+        EventBuilder draft = new EventBuilder(EventIds.orDigest(id(fields, status, reference), body))
                 .customer(
                         fields.text("AVANGATE_CUSTOMER_REFERENCE"),
                         fields.text("EXTERNAL_CUSTOMER_REFERENCE"),

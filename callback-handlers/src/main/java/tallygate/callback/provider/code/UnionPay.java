@@ -13,8 +13,8 @@ import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.EndpointOptions.Environment;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.HashAlgorithm;
@@ -108,7 +108,7 @@ record UnionPay(Optional<UnionPayTrust> trust, Secret secureKey, EndpointOptions
     }
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         FormFields raw = Forms.parseLatin1(request);
         String signature = Forms.signature(raw, SIGNATURE);
@@ -124,7 +124,7 @@ record UnionPay(Optional<UnionPayTrust> trust, Secret secureKey, EndpointOptions
         FormFields fields = FormFields.decodeBy(request.body(), "encoding", StandardCharsets.UTF_8);
         Require.identity("merId", options.merchantIds(), fields.text("merId"));
         PaymentEvent event = UnionPayEvents.read(fields, content(request.body(), fields), signer.hold());
-        return new Judgement.Genuine(List.of(event), "", signer.id(), RESPONSES.success());
+        return new VerificationResult.Genuine(List.of(event), "", signer.id(), RESPONSES.success());
     }
 
     private UnionPayTrust.Signer byCertificate(FormFields raw, String signature, Optional<Instant> at)

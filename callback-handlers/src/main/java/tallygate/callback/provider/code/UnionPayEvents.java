@@ -6,7 +6,7 @@ import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.Times;
 
@@ -47,7 +47,7 @@ final class UnionPayEvents {
         String type = fields.text("txnType");
         String status = fields.text("respCode");
         boolean isReturn = type.equals(REFUND) || type.equals(REVOCATION);
-        EventDraft draft = new EventDraft(EventIds.orDigest(id, content))
+        EventBuilder draft = new EventBuilder(EventIds.orDigest(id, content))
                 .type(type)
                 .bizType(isReturn ? "refund" : "payment")
                 .order(fields.text("orderId"))

@@ -13,8 +13,8 @@ import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.callback.provider.read.XmlElement;
 import tallygate.callback.provider.read.XmlReader;
@@ -89,7 +89,7 @@ record WechatPayV2(List<Key> keys, Optional<String> signType, EndpointOptions op
     }
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         XmlElement notification = XmlReader.read(Require.signedBody(request));
         String encrypted = notification.textAt("req_info");
@@ -103,12 +103,12 @@ record WechatPayV2(List<Key> keys, Optional<String> signType, EndpointOptions op
     public List<PaymentEvent> readRejected(RawRequest request, Instant at)
             throws VerificationException, UnreadableException {
         var lenient = new WechatPayV2(keys, Optional.empty(), EndpointOptions.named(options.endpoint()));
-        return lenient.verify(request, Optional.empty()) instanceof Judgement.Genuine genuine
+        return lenient.verify(request, Optional.empty()) instanceof VerificationResult.Genuine genuine
                 ? genuine.events()
                 : List.of();
     }
 
-    private Judgement payment(XmlElement notification, byte[] body) throws VerificationException {
+    private VerificationResult payment(XmlElement notification, byte[] body) throws VerificationException {
         String sign = notification.textAt("sign");
         if (sign.isEmpty()) {
             throw new VerificationException(Reason.SIGNATURE_MISSING, "element sign is missing");
@@ -128,7 +128,7 @@ record WechatPayV2(List<Key> keys, Optional<String> signType, EndpointOptions op
                 candidate -> MessageDigest.isEqual(signature(candidate, signed, type), signature),
                 "none of " + keys.size() + " keys signed these " + signed.length() + " characters");
         checkIdentity(notification);
-        return new Judgement.Genuine(
+        return new VerificationResult.Genuine(
                 WechatPayV2Events.payments(notification, body), "", key.secret().id(), RESPONSES.success());
     }
 
@@ -156,7 +156,7 @@ record WechatPayV2(List<Key> keys, Optional<String> signType, EndpointOptions op
         return LetterCase.upper(WireText.HEX.encode(signature));
     }
 
-    private Judgement refund(XmlElement notification, String encrypted) throws VerificationException {
+    private VerificationResult refund(XmlElement notification, String encrypted) throws VerificationException {
         byte[] ciphertext = WireText.BASE64
                 .decode(encrypted.replaceAll("\\s", ""))
                 .orElseThrow(() -> new VerificationException(Reason.DECRYPT_FAILED, "req_info is not base64"));
@@ -165,7 +165,7 @@ record WechatPayV2(List<Key> keys, Optional<String> signType, EndpointOptions op
             Optional<byte[]> content = key.refundCipher().decrypt(ciphertext);
             Optional<XmlElement> refund = content.flatMap(WechatPayV2::parseRefund);
             if (content.isPresent() && refund.isPresent()) {
-                return new Judgement.Genuine(
+                return new VerificationResult.Genuine(
                         List.of(WechatPayV2Events.refund(refund.get(), content.get())),
                         new String(content.get(), StandardCharsets.UTF_8),
                         key.secret().id(),

@@ -6,7 +6,7 @@ import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Times;
@@ -32,7 +32,7 @@ final class WechatPayV2Events {
             return combined(notification, body, isPaid);
         }
         String transaction = notification.textAt("transaction_id");
-        EventDraft draft = draft(notification, body).payment(transaction);
+        EventBuilder draft = draft(notification, body).payment(transaction);
         if (!notification.textAt("change_type").isEmpty()) {
             draft.type("contract")
                     .bizType("mandate")
@@ -81,9 +81,9 @@ final class WechatPayV2Events {
                 .elements();
     }
 
-    private static EventDraft draft(XmlElement notification, byte[] body) {
+    private static EventBuilder draft(XmlElement notification, byte[] body) {
         String transaction = notification.textAt("transaction_id");
-        return new EventDraft(EventIds.orDigest(transaction, body))
+        return new EventBuilder(EventIds.orDigest(transaction, body))
                 .customer(notification.textAt("openid"), notification.textAt("sub_openid"))
                 .type("payment")
                 .order(notification.textAt("out_trade_no"))
@@ -105,7 +105,7 @@ final class WechatPayV2Events {
     static PaymentEvent refund(XmlElement refund, byte[] content) {
         String id = refund.textAt("refund_id");
         String status = refund.textAt("refund_status");
-        EventDraft draft = new EventDraft(id + ":" + status)
+        EventBuilder draft = new EventBuilder(id + ":" + status)
                 .type("refund")
                 .bizType("refund")
                 .payment(refund.textAt("transaction_id"))

@@ -7,10 +7,10 @@ import java.util.regex.Pattern;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
@@ -42,7 +42,7 @@ final class WechatPayV3Events {
         String type = notification.scalarAt("/event_type");
         return id.isEmpty() || type.startsWith(SELF_TEST_PREFIX)
                 ? List.of()
-                : List.of(new EventDraft(id)
+                : List.of(new EventBuilder(id)
                         .type(type)
                         .occurredAt(Moments.iso(notification.scalarAt("/create_time")))
                         .build(new byte[0]));
@@ -57,7 +57,7 @@ final class WechatPayV3Events {
         try {
             resource = JsonReader.read(content);
         } catch (UnreadableException _) {
-            return List.of(new EventDraft(id)
+            return List.of(new EventBuilder(id)
                     .type(type)
                     .bizType("notice")
                     .digestField("content", new String(content, StandardCharsets.UTF_8))
@@ -92,8 +92,8 @@ final class WechatPayV3Events {
         Require.identity("sp_appid", options.appIds(), content.scalarAt("/sp_appid"));
     }
 
-    private static EventDraft event(String id, String type, JsonValue notification, JsonValue content) {
-        EventDraft draft = new EventDraft(id)
+    private static EventBuilder event(String id, String type, JsonValue notification, JsonValue content) {
+        EventBuilder draft = new EventBuilder(id)
                 .customer(
                         content.scalarAt("/payer/openid"),
                         content.scalarAt("/payer/sp_openid"),
@@ -125,11 +125,11 @@ final class WechatPayV3Events {
         if (type.startsWith("PROFITSHARING") || type.contains("TRANSFER.")) {
             return transfer(draft, content);
         }
-        return type.startsWith(SELF_TEST_PREFIX) ? draft.hold(Judgement.Genuine.PROBE) : draft;
+        return type.startsWith(SELF_TEST_PREFIX) ? draft.hold(VerificationResult.Genuine.PROBE) : draft;
     }
 
     /** WeChat Pay Score: a service is used first and collected later, possibly in several transactions. */
-    private static EventDraft payScore(EventDraft draft, JsonValue content) {
+    private static EventBuilder payScore(EventBuilder draft, JsonValue content) {
         String transaction = content.firstScalar("/collection/details/0/transaction_id", "/order_id");
         content.member("collection")
                 .member("details")
@@ -141,14 +141,14 @@ final class WechatPayV3Events {
         return draft.effectIf(content.scalarAt("/collection/state").equals("USER_PAID"), EffectKind.PAID, transaction);
     }
 
-    private static EventDraft transfer(EventDraft draft, JsonValue content) {
+    private static EventBuilder transfer(EventBuilder draft, JsonValue content) {
         return draft.amount(
                 content.firstScalar("/transfer_amount", "/receiver/amount", "/success_amount", "/total_amount"),
                 AMOUNTS,
                 DEFAULT_CURRENCY);
     }
 
-    private static EventDraft payment(EventDraft draft, JsonValue content) {
+    private static EventBuilder payment(EventBuilder draft, JsonValue content) {
         String transaction = content.scalarAt("/transaction_id");
         String state = content.scalarAt("/trade_state");
         draft.order(content.scalarAt("/out_trade_no"))
@@ -167,7 +167,7 @@ final class WechatPayV3Events {
                 .movesNoMoneyIf(state.matches("NOTPAY|CLOSED|REVOKED|USERPAYING|PAYERROR|PAY_FAIL|ACCEPT(ED)?"));
     }
 
-    private static EventDraft refund(EventDraft draft, String type, JsonValue content) {
+    private static EventBuilder refund(EventBuilder draft, String type, JsonValue content) {
         String refund = content.scalarAt("/refund_id");
         String state = content.scalarAt("/refund_status");
         draft.bizType("refund")

@@ -11,8 +11,8 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.Finding;
 import tallygate.callback.provider.Finding.Cause;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.Resigner;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
@@ -41,7 +41,7 @@ record WechatPayV3Scheme(
     static final String PROBE = "WECHATPAY/SIGNTEST/";
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         if (isXml(request) && variant.equals(WechatPayV3Variant.WECHAT_RSA)) {
             return version2.orElseThrow(() -> new VerificationException(
@@ -52,7 +52,7 @@ record WechatPayV3Scheme(
         String keyId = verifySignature(request, at);
         JsonValue notification = JsonReader.read(request.body());
         byte[] content = decrypt(notification);
-        return new Judgement.Genuine(
+        return new VerificationResult.Genuine(
                 WechatPayV3Events.read(notification, content, options),
                 new String(content, StandardCharsets.UTF_8),
                 keyId,

@@ -13,19 +13,19 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
@@ -95,14 +95,14 @@ record WechatVirtual(List<Secret> tokens, BlockCipher cipher, EndpointOptions op
     }
 
     @Override
-    public Judgement verify(RawRequest request, Optional<Instant> at)
+    public VerificationResult verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         FormFields query = Forms.requireUnique(FormFields.decode(request.query(), StandardCharsets.UTF_8));
         if (request.method().equals("GET")) {
             signedBy(query, "signature", "");
             // The challenge is not signed, so it is never echoed as anything but a plain word.
-            return new Judgement.Handshake(
-                    Answer.of(200, "text/plain", query.text("echostr").replaceAll("\\W", "")));
+            return new VerificationResult.Handshake(
+                    CallbackResponse.of(200, "text/plain", query.text("echostr").replaceAll("\\W", "")));
         }
         String encrypted = fields(Require.signedBody(request)).apply("Encrypt");
         if (encrypted.isEmpty()) {
@@ -112,7 +112,7 @@ record WechatVirtual(List<Secret> tokens, BlockCipher cipher, EndpointOptions op
         }
         Secret token = signedBy(query, "msg_signature", encrypted);
         byte[] message = decrypt(encrypted);
-        return new Judgement.Genuine(
+        return new VerificationResult.Genuine(
                 List.of(event(message)), new String(message, StandardCharsets.UTF_8), token.id(), RESPONSES.success());
     }
 
@@ -175,7 +175,7 @@ record WechatVirtual(List<Secret> tokens, BlockCipher cipher, EndpointOptions op
         String result = fields.apply("RetCode");
         String subject = isRefund ? refund + ":" + result : fields.apply("OutTradeNo");
         boolean isSandbox = fields.apply("Env").equals("1");
-        EventDraft draft = new EventDraft(EventIds.orDigest(
+        EventBuilder draft = new EventBuilder(EventIds.orDigest(
                         subject.isEmpty() ? "" : (isSandbox ? "sandbox:" : "") + type + ":" + subject, message))
                 .customer(fields.apply("OpenId"))
                 .type(type)
@@ -187,7 +187,7 @@ record WechatVirtual(List<Secret> tokens, BlockCipher cipher, EndpointOptions op
         }
         if (outer.apply("MiniGame/IsMock").equals("true")) {
             // The console's test of the URL, with random values.
-            return draft.hold(Judgement.Genuine.PROBE).build(message);
+            return draft.hold(VerificationResult.Genuine.PROBE).build(message);
         }
         if (isRefund) {
             draft.bizType("refund")

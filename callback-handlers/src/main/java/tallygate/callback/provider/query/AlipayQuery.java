@@ -12,7 +12,7 @@ import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
@@ -104,7 +104,7 @@ final class AlipayQuery implements StateQuery {
         }
         String trade = refund.scalarAt("/trade_no");
         String id = trade + ":" + refund.scalarAt("/out_request_no");
-        EventDraft draft = new EventDraft(id + ":" + status)
+        EventBuilder draft = new EventBuilder(id + ":" + status)
                 .type("trade." + status)
                 .bizType("refund")
                 .order(refund.scalarAt("/out_trade_no"))
@@ -114,7 +114,7 @@ final class AlipayQuery implements StateQuery {
                 .amount(refund.scalarAt("/refund_amount"), AMOUNTS, refund.scalarAt("/trans_currency", "CNY"))
                 .occurredAt(Times.local(refund.scalarAt("/gmt_refund_pay"), Times.DASHED_SECONDS, Times.CHINA))
                 .effect(EffectKind.REFUNDED, id);
-        return new Found.Known(Standing.PAID_THEN_REFUNDED, List.of(draft.build(content)));
+        return new Found.Known(PaymentStatus.PAID_THEN_REFUNDED, List.of(draft.build(content)));
     }
 
     /**
@@ -145,27 +145,29 @@ final class AlipayQuery implements StateQuery {
     private static Found trade(JsonValue trade, byte[] content) {
         String number = trade.scalarAt("/trade_no");
         String status = trade.scalarAt("/trade_status");
-        EventDraft draft = new EventDraft(number + ":" + status)
+        EventBuilder draft = new EventBuilder(number + ":" + status)
                 .type("trade." + status)
                 .order(trade.scalarAt("/out_trade_no"))
                 .transaction(number)
                 .status(status)
                 .amount(trade.scalarAt("/total_amount"), AMOUNTS, trade.scalarAt("/trans_currency", "CNY"))
                 .occurredAt(Times.local(trade.scalarAt("/send_pay_date"), Times.DASHED_SECONDS, Times.CHINA));
-        boolean wasPaid = PAID.contains(status) || standing(trade) == Standing.PAID_THEN_REFUNDED;
+        boolean wasPaid = PAID.contains(status) || standing(trade) == PaymentStatus.PAID_THEN_REFUNDED;
         draft.effectIf(wasPaid, EffectKind.PAID, number).movesNoMoneyIf(!wasPaid);
         return new Found.Known(standing(trade), List.of(draft.build(content)));
     }
 
-    private static Standing standing(JsonValue trade) {
+    private static PaymentStatus standing(JsonValue trade) {
         String status = trade.scalarAt("/trade_status");
         if (PAID.contains(status)) {
-            return Standing.PAID;
+            return PaymentStatus.PAID;
         }
         if (status.equals("TRADE_CLOSED")) {
             // A trade closes when it expires unpaid and when it is fully refunded. Only the latter has a payment time.
-            return trade.scalarAt("/send_pay_date").isEmpty() ? Standing.ENDED_UNPAID : Standing.PAID_THEN_REFUNDED;
+            return trade.scalarAt("/send_pay_date").isEmpty()
+                    ? PaymentStatus.ENDED_UNPAID
+                    : PaymentStatus.PAID_THEN_REFUNDED;
         }
-        return Standing.OPEN;
+        return PaymentStatus.OPEN;
     }
 }

@@ -93,14 +93,14 @@ final class AuthorizeNetQuery implements StateQuery {
         if (webhook.eventType().equals(APPROVED)) {
             PaymentEvent settled = webhook.withFacts(webhook.facts().withAnnouncement(Announcement.NOTHING));
             return type.equals("authCaptureTransaction") || type.equals("captureOnlyTransaction")
-                    ? new Found.Known(Standing.PAID, List.of(settled.withEffect(EffectKind.PAID, id)))
-                    : new Found.Known(Standing.IN_PROGRESS, List.of(settled));
+                    ? new Found.Known(PaymentStatus.PAID, List.of(settled.withEffect(EffectKind.PAID, id)))
+                    : new Found.Known(PaymentStatus.IN_PROGRESS, List.of(settled));
         }
         return type.equals("refundTransaction")
                 ? new Found.Known(
-                        Standing.PAID_THEN_REFUNDED,
+                        PaymentStatus.PAID_THEN_REFUNDED,
                         List.of(refund(webhook, details.scalarAt("/transaction/refTransId"))))
-                : new Found.Known(Standing.ENDED_UNPAID, List.of(webhook));
+                : new Found.Known(PaymentStatus.ENDED_UNPAID, List.of(webhook));
     }
 
     /** Keeps the webhook's id and digest, so that it stays a duplicate of an event stored without API keys. */

@@ -15,7 +15,7 @@ import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.UnreadableException;
@@ -33,17 +33,17 @@ final class GmoQuery implements StateQuery {
     private static final String RATE_LIMITED = "E92000001";
     private static final String NO_SUCH_ORDER = "E01110002";
 
-    private static final Map<String, Standing> STANDINGS = Map.of(
-            "CAPTURE", Standing.PAID,
-            "SALES", Standing.PAID,
-            "PAYSUCCESS", Standing.PAID,
-            "VOID", Standing.PAID_THEN_REFUNDED,
-            "RETURN", Standing.PAID_THEN_REFUNDED,
-            "RETURNX", Standing.PAID_THEN_REFUNDED,
-            "CANCEL", Standing.ENDED_UNPAID,
-            "EXPIRED", Standing.ENDED_UNPAID,
-            "PAYFAIL", Standing.ENDED_UNPAID,
-            "UNPROCESSED", Standing.OPEN);
+    private static final Map<String, PaymentStatus> STANDINGS = Map.of(
+            "CAPTURE", PaymentStatus.PAID,
+            "SALES", PaymentStatus.PAID,
+            "PAYSUCCESS", PaymentStatus.PAID,
+            "VOID", PaymentStatus.PAID_THEN_REFUNDED,
+            "RETURN", PaymentStatus.PAID_THEN_REFUNDED,
+            "RETURNX", PaymentStatus.PAID_THEN_REFUNDED,
+            "CANCEL", PaymentStatus.ENDED_UNPAID,
+            "EXPIRED", PaymentStatus.ENDED_UNPAID,
+            "PAYFAIL", PaymentStatus.ENDED_UNPAID,
+            "UNPROCESSED", PaymentStatus.OPEN);
 
     static final QueryDefinition DEFINITION = new QueryDefinition(
             "gmo-pg",
@@ -141,18 +141,18 @@ final class GmoQuery implements StateQuery {
             return new Found.NoSuch(Sentence.of("outcome.query.gmo-access"));
         }
         // A cancelled authorisation has this status too, so the order alone does not show that money has moved.
-        Standing standing = subject.isOrderOnly() && status.equals("VOID")
-                ? Standing.ENDED_UNPAID
-                : STANDINGS.getOrDefault(status, Standing.IN_PROGRESS);
+        PaymentStatus standing = subject.isOrderOnly() && status.equals("VOID")
+                ? PaymentStatus.ENDED_UNPAID
+                : STANDINGS.getOrDefault(status, PaymentStatus.IN_PROGRESS);
         return new Found.Known(standing, List.of(event(trade, order, access, status)));
     }
 
     private static PaymentEvent event(FormFields trade, String order, String access, String status) {
         String amount = trade.text("Amount");
         String reference = access + ":" + amount;
-        Standing standing = STANDINGS.getOrDefault(status, Standing.IN_PROGRESS);
-        boolean isReturned = standing == Standing.PAID_THEN_REFUNDED;
-        EventDraft draft = new EventDraft(access + ":" + status + ":" + amount)
+        PaymentStatus standing = STANDINGS.getOrDefault(status, PaymentStatus.IN_PROGRESS);
+        boolean isReturned = standing == PaymentStatus.PAID_THEN_REFUNDED;
+        EventBuilder draft = new EventBuilder(access + ":" + status + ":" + amount)
                 .type(status)
                 .bizType(isReturned ? "refund" : "payment")
                 .order(order)
@@ -164,7 +164,7 @@ final class GmoQuery implements StateQuery {
                 .payment(access)
                 .occurredAt(Times.local(trade.text("ProcessDate"), Times.DENSE, Times.JAPAN));
         draft.freezeDigest().amount(total(amount, trade.text("Tax")), AMOUNTS, "JPY");
-        if (standing == Standing.PAID) {
+        if (standing == PaymentStatus.PAID) {
             // A changed amount replaces the earlier one.
             draft.effect(EffectKind.PAID, reference).basis(PaymentFacts.Basis.RUNNING_TOTAL);
         } else if (isReturned) {

@@ -16,7 +16,7 @@ import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
@@ -103,7 +103,7 @@ final class GoCardlessQuery implements StateQuery, EventList {
         }
         String id = payment.scalarAt("/id");
         String status = payment.scalarAt("/status");
-        EventDraft draft = new EventDraft(id + ":" + status)
+        EventBuilder draft = new EventBuilder(id + ":" + status)
                 .type("payments." + status)
                 // The empty entry keeps the ranks equal to those of webhooks, which have one more reference.
                 .firstOrder(payment.scalarAt("/metadata/order_id"), "", payment.scalarAt("/reference"))
@@ -131,7 +131,7 @@ final class GoCardlessQuery implements StateQuery, EventList {
         String id = refund.scalarAt("/id");
         String status = refund.scalarAt("/status");
         boolean isPaid = status.equals("paid");
-        PaymentEvent event = new EventDraft(id + ":" + status)
+        PaymentEvent event = new EventBuilder(id + ":" + status)
                 .type("refunds." + status)
                 .bizType("refund")
                 .order(refund.scalarAt("/metadata/order_id"))
@@ -143,17 +143,19 @@ final class GoCardlessQuery implements StateQuery, EventList {
                 .effectIf(isPaid, EffectKind.REFUNDED, id)
                 .movesNoMoneyIf(!status.equals("funds_returned"))
                 .build(response.body());
-        return new Found.Known(isPaid ? Standing.PAID_THEN_REFUNDED : Standing.IN_PROGRESS, List.of(event));
+        return new Found.Known(isPaid ? PaymentStatus.PAID_THEN_REFUNDED : PaymentStatus.IN_PROGRESS, List.of(event));
     }
 
-    private static Standing standing(JsonValue payment, String status) {
+    private static PaymentStatus standing(JsonValue payment, String status) {
         if (PAID.contains(status)) {
-            return payment.scalarAt("/amount_refunded").matches("0?") ? Standing.PAID : Standing.PAID_THEN_REFUNDED;
+            return payment.scalarAt("/amount_refunded").matches("0?")
+                    ? PaymentStatus.PAID
+                    : PaymentStatus.PAID_THEN_REFUNDED;
         }
         if (status.equals("charged_back")) {
-            return Standing.PAID_THEN_REFUNDED;
+            return PaymentStatus.PAID_THEN_REFUNDED;
         }
-        return ENDED.contains(status) ? Standing.ENDED_UNPAID : Standing.IN_PROGRESS;
+        return ENDED.contains(status) ? PaymentStatus.ENDED_UNPAID : PaymentStatus.IN_PROGRESS;
     }
 
     @Override

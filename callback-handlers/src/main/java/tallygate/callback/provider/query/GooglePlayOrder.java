@@ -16,7 +16,7 @@ import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.Decimals;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
 import tallygate.callback.provider.read.Moments;
@@ -106,7 +106,7 @@ record GooglePlayOrder(JsonValue order, JsonValue purchase) {
         }
         String id = order.scalarAt("/orderId");
         String total = amount(order, "/total");
-        List<EventDraft> drafts = new ArrayList<>();
+        List<EventBuilder> drafts = new ArrayList<>();
         drafts.add(
                 draft(id, "order.processed", total).effect(EffectKind.PAID, id).occurredAt(chargedAt()));
         long refundedMinor = 0;
@@ -132,7 +132,7 @@ record GooglePlayOrder(JsonValue order, JsonValue purchase) {
     }
 
     /** A full refund takes what the partial ones have left. */
-    private EventDraft fullRefund(String id, String total, long refundedMinor) {
+    private EventBuilder fullRefund(String id, String total, long refundedMinor) {
         String rest = AMOUNTS.minor(total, currency()).stream()
                 .mapToObj(minor -> AMOUNTS.text(Math.max(0, minor - refundedMinor), currency()))
                 .findFirst()
@@ -144,10 +144,10 @@ record GooglePlayOrder(JsonValue order, JsonValue purchase) {
                 .occurredAt(Moments.iso(order.scalarAt(FULL_REFUND + "/eventTime")));
     }
 
-    private EventDraft draft(String reference, String type, String amount) {
+    private EventBuilder draft(String reference, String type, String amount) {
         String id = order.scalarAt("/orderId");
         // The digest leaves out the purchase, which a later query may not find.
-        EventDraft draft = new EventDraft(type + ":" + reference)
+        EventBuilder draft = new EventBuilder(type + ":" + reference)
                 .type(type)
                 .transaction(id)
                 .payment(id)

@@ -113,9 +113,9 @@ final class GooglePlayQuery implements StateQuery {
             events.addAll(order.events());
         }
         // A paid order yields one event, and each of its refunds another.
-        Standing standing = events.isEmpty()
-                ? Standing.IN_PROGRESS
-                : events.size() == orderIds.size() ? Standing.PAID : Standing.PAID_THEN_REFUNDED;
+        PaymentStatus standing = events.isEmpty()
+                ? PaymentStatus.IN_PROGRESS
+                : events.size() == orderIds.size() ? PaymentStatus.PAID : PaymentStatus.PAID_THEN_REFUNDED;
         if (event.eventType().matches("subscription\\.(renewed|recovered|purchased)")) {
             for (GooglePlayOrder latest : orders) {
                 events.addAll(0, otherRenewals(app, latest, event.occurredAt().orElse(Instant.MAX), tools));

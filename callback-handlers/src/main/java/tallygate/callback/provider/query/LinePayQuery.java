@@ -17,7 +17,7 @@ import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.Decimals;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.UnreadableException;
@@ -32,17 +32,17 @@ final class LinePayQuery implements StateQuery {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final String DONE = "0000";
     /** Return codes: awaiting approval, approved, cancelled, failed, paid. */
-    private static final Map<String, Standing> STANDINGS = Map.of(
+    private static final Map<String, PaymentStatus> STANDINGS = Map.of(
             DONE,
-            Standing.OPEN,
+            PaymentStatus.OPEN,
             "0110",
-            Standing.IN_PROGRESS,
+            PaymentStatus.IN_PROGRESS,
             "0121",
-            Standing.ENDED_UNPAID,
+            PaymentStatus.ENDED_UNPAID,
             "0122",
-            Standing.ENDED_UNPAID,
+            PaymentStatus.ENDED_UNPAID,
             "0123",
-            Standing.PAID);
+            PaymentStatus.PAID);
 
     /** Return codes for an unknown transaction. */
     private static final Set<String> NO_SUCH = Set.of("1150", "1155", "1159");
@@ -82,7 +82,7 @@ final class LinePayQuery implements StateQuery {
                 tools,
                 response -> requestState(response, transaction, subject.orderId()));
         // The amount needs a second call, which only finds confirmed payments.
-        return checked instanceof Found.Known(Standing standing, var _) && standing == Standing.PAID
+        return checked instanceof Found.Known(PaymentStatus standing, var _) && standing == PaymentStatus.PAID
                 ? ApiResult.queryState(
                         signedGet("/v3/payments", "transactionId=" + transaction, tools),
                         tools,
@@ -111,12 +111,12 @@ final class LinePayQuery implements StateQuery {
         if (NO_SUCH.contains(code)) {
             return new Found.NoSuch(Sentence.of("outcome.query.line-none"));
         }
-        Standing standing = STANDINGS.get(code);
+        PaymentStatus standing = STANDINGS.get(code);
         if (standing == null) {
             return failed(response, code);
         }
         // This response has no order, so it comes from the unsigned notification and is not part of the event id.
-        PaymentEvent event = new EventDraft(transaction + ":" + code)
+        PaymentEvent event = new EventBuilder(transaction + ":" + code)
                 .type("request." + code)
                 .movesNoMoneyIf(true)
                 .order(claimedOrder)
@@ -153,7 +153,7 @@ final class LinePayQuery implements StateQuery {
             throws UnreadableException {
         String status = payment.scalarAt("/payStatus", "CAPTURE");
         String currency = payment.scalarAt("/currency");
-        EventDraft draft = new EventDraft(transaction + ":" + status)
+        EventBuilder draft = new EventBuilder(transaction + ":" + status)
                 .type("payment." + status)
                 .order(payment.scalarAt("/orderId"))
                 .transaction(transaction)
@@ -167,7 +167,7 @@ final class LinePayQuery implements StateQuery {
         List<JsonValue> refunds = payment.member("refundList").elements();
         for (JsonValue refund : refunds) {
             String id = refund.scalarAt("/refundTransactionId");
-            events.add(new EventDraft(id + ":refunded")
+            events.add(new EventBuilder(id + ":refunded")
                     .type("refund." + refund.scalarAt("/transactionType"))
                     .bizType("refund")
                     .payment(transaction)
@@ -182,9 +182,9 @@ final class LinePayQuery implements StateQuery {
         }
         if (!status.equals("CAPTURE")) {
             return new Found.Known(
-                    status.equals("AUTHORIZATION") ? Standing.IN_PROGRESS : Standing.ENDED_UNPAID, events);
+                    status.equals("AUTHORIZATION") ? PaymentStatus.IN_PROGRESS : PaymentStatus.ENDED_UNPAID, events);
         }
-        return new Found.Known(refunds.isEmpty() ? Standing.PAID : Standing.PAID_THEN_REFUNDED, events);
+        return new Found.Known(refunds.isEmpty() ? PaymentStatus.PAID : PaymentStatus.PAID_THEN_REFUNDED, events);
     }
 
     /** The sum over all payment methods, including points. */

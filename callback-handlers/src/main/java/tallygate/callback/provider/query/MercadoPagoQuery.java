@@ -11,7 +11,7 @@ import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.UnreadableException;
@@ -88,7 +88,7 @@ final class MercadoPagoQuery implements StateQuery {
         }
         PaymentEvent chargeback = known.events().getFirst();
         Found payment = queryPayment(chargeback.facts().paymentId(), tools);
-        if (!(payment instanceof Found.Known(Standing standing, List<PaymentEvent> events))) {
+        if (!(payment instanceof Found.Known(PaymentStatus standing, List<PaymentEvent> events))) {
             return payment instanceof Found.Failed ? payment : found;
         }
         boolean isBooked = events.stream()
@@ -105,7 +105,7 @@ final class MercadoPagoQuery implements StateQuery {
         if (!response.isSuccess()) {
             return failure(response, "chargeback");
         }
-        PaymentEvent event = new EventDraft("chargeback:" + id)
+        PaymentEvent event = new EventBuilder("chargeback:" + id)
                 .type("chargeback")
                 .bizType("dispute")
                 .transaction(id)
@@ -113,7 +113,7 @@ final class MercadoPagoQuery implements StateQuery {
                 .amount(chargeback.scalarAt("/amount"), AMOUNTS, chargeback.firstScalar("/currency_id", "/currency"))
                 .occurredAt(Moments.iso(chargeback.scalarAt("/date_created")))
                 .build(response.body());
-        return new Found.Known(Standing.PAID_THEN_REFUNDED, List.of(event));
+        return new Found.Known(PaymentStatus.PAID_THEN_REFUNDED, List.of(event));
     }
 
     private static Found failure(ApiResult.Response response, String object) throws UnreadableException {
@@ -134,7 +134,7 @@ final class MercadoPagoQuery implements StateQuery {
         }
         String status = payment.scalarAt("/status");
         boolean wasPaid = status.equals(APPROVED) || AFTER_APPROVAL.contains(status);
-        List<EventDraft> drafts = new ArrayList<>();
+        List<EventBuilder> drafts = new ArrayList<>();
         // Every later state includes the payment, in case its own notification was missed.
         drafts.add(draft(payment, "payment", id, wasPaid ? APPROVED : status)
                 .amount(payment.scalarAt("/transaction_amount"), AMOUNTS, currency(payment))
@@ -144,16 +144,16 @@ final class MercadoPagoQuery implements StateQuery {
                 .movesNoMoneyIf(!wasPaid)
                 .occurredAt(Moments.iso(payment.firstScalar("/date_approved", "/date_created"))));
         drafts.addAll(refundsAndChargebacks(payment, id, status));
-        Standing standing = wasPaid
-                ? drafts.size() == 1 ? Standing.PAID : Standing.PAID_THEN_REFUNDED
-                : ENDED.contains(status) ? Standing.ENDED_UNPAID : Standing.IN_PROGRESS;
+        PaymentStatus standing = wasPaid
+                ? drafts.size() == 1 ? PaymentStatus.PAID : PaymentStatus.PAID_THEN_REFUNDED
+                : ENDED.contains(status) ? PaymentStatus.ENDED_UNPAID : PaymentStatus.IN_PROGRESS;
         return new Found.Known(
                 standing,
                 drafts.stream().map(draft -> draft.build(response.body())).toList());
     }
 
-    private static List<EventDraft> refundsAndChargebacks(JsonValue payment, String id, String status) {
-        List<EventDraft> drafts = new ArrayList<>();
+    private static List<EventBuilder> refundsAndChargebacks(JsonValue payment, String id, String status) {
+        List<EventBuilder> drafts = new ArrayList<>();
         long unrefunded = minor(payment, total(payment));
         for (JsonValue refund : payment.member("refunds").elements()) {
             drafts.add(refund(payment, refund));
@@ -196,7 +196,7 @@ final class MercadoPagoQuery implements StateQuery {
         return refund.scalarAt("/status").equals(APPROVED);
     }
 
-    private static EventDraft refund(JsonValue payment, JsonValue refund) {
+    private static EventBuilder refund(JsonValue payment, JsonValue refund) {
         String id = refund.scalarAt("/id");
         String status = refund.scalarAt("/status");
         return draft(payment, "refund", id, status)
@@ -208,21 +208,21 @@ final class MercadoPagoQuery implements StateQuery {
     }
 
     /** A dispute may be decided in the same way again, so the time is part of the id. */
-    private static EventDraft decision(JsonValue payment, String outcome, long amountMinor) {
+    private static EventBuilder decision(JsonValue payment, String outcome, long amountMinor) {
         return dispute(payment, outcome, amountMinor)
                 .replaceId(String.join(
                         ":", "chargeback", payment.scalarAt("/id"), outcome, payment.scalarAt("/date_last_updated")));
     }
 
-    private static EventDraft dispute(JsonValue payment, String status, long amountMinor) {
+    private static EventBuilder dispute(JsonValue payment, String status, long amountMinor) {
         return draft(payment, "chargeback", payment.scalarAt("/id"), status)
                 .bizType("dispute")
                 .amount(AMOUNTS.text(amountMinor, currency(payment)), AMOUNTS, currency(payment))
                 .occurredAt(Moments.iso(payment.scalarAt("/date_last_updated")));
     }
 
-    private static EventDraft draft(JsonValue payment, String object, String id, String status) {
-        return new EventDraft(object + ":" + id + ":" + status)
+    private static EventBuilder draft(JsonValue payment, String object, String id, String status) {
+        return new EventBuilder(object + ":" + id + ":" + status)
                 .customer(payment.scalarAt("/payer/id"), payment.scalarAt("/payer/email"))
                 .type(object + "." + status)
                 .transaction(id)

@@ -12,7 +12,7 @@ import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.UnreadableException;
@@ -129,7 +129,7 @@ final class MollieQuery implements StateQuery {
             return response.without("Mollie", "order");
         }
         String status = order.scalarAt("/status");
-        EventDraft draft = draft(order, id + ":" + status, "order." + status)
+        EventBuilder draft = draft(order, id + ":" + status, "order." + status)
                 .firstOrder(order.scalarAt("/metadata/order_id"), order.scalarAt("/orderNumber"))
                 .transaction(id)
                 .status(status)
@@ -150,7 +150,7 @@ final class MollieQuery implements StateQuery {
         if (!response.isSuccess() || !payment.scalarAt("/id").equals(id)) {
             return response.without("Mollie", "payment");
         }
-        List<EventDraft> drafts = new ArrayList<>(List.of(payment(payment)));
+        List<EventBuilder> drafts = new ArrayList<>(List.of(payment(payment)));
         for (JsonValue refund : embedded(payment, "refunds")) {
             drafts.add(refund(payment, refund));
         }
@@ -180,28 +180,28 @@ final class MollieQuery implements StateQuery {
                 : response.without("Mollie", object);
     }
 
-    private static Standing standing(JsonValue payment) {
+    private static PaymentStatus standing(JsonValue payment) {
         String status = payment.scalarAt("/status");
         if (status.equals("paid")) {
             return isZero(payment.scalarAt("/amountRefunded/value"))
                             && isZero(payment.scalarAt("/amountChargedBack/value"))
-                    ? Standing.PAID
-                    : Standing.PAID_THEN_REFUNDED;
+                    ? PaymentStatus.PAID
+                    : PaymentStatus.PAID_THEN_REFUNDED;
         }
         if (ENDED.contains(status)) {
-            return Standing.ENDED_UNPAID;
+            return PaymentStatus.ENDED_UNPAID;
         }
-        return status.equals("open") ? Standing.OPEN : Standing.IN_PROGRESS;
+        return status.equals("open") ? PaymentStatus.OPEN : PaymentStatus.IN_PROGRESS;
     }
 
     private static boolean isZero(String amount) {
         return amount.isEmpty() || amount.matches("0+(\\.0+)?");
     }
 
-    private static EventDraft payment(JsonValue payment) {
+    private static EventBuilder payment(JsonValue payment) {
         String id = payment.scalarAt("/id");
         String status = payment.scalarAt("/status");
-        EventDraft draft = draft(payment, id + ":" + status, "payment." + status)
+        EventBuilder draft = draft(payment, id + ":" + status, "payment." + status)
                 .transaction(id)
                 .status(status)
                 .occurredAt(Moments.iso(payment.scalarAt("/" + status + "At"))
@@ -213,10 +213,10 @@ final class MollieQuery implements StateQuery {
         return draft.effectIf(status.equals("paid"), EffectKind.PAID, id).movesNoMoneyIf(true);
     }
 
-    private static EventDraft refund(JsonValue payment, JsonValue refund) {
+    private static EventBuilder refund(JsonValue payment, JsonValue refund) {
         String id = refund.scalarAt("/id");
         String status = refund.scalarAt("/status");
-        EventDraft draft = draft(payment, id + ":" + status, "refund." + status)
+        EventBuilder draft = draft(payment, id + ":" + status, "refund." + status)
                 .bizType("refund")
                 .transaction(id)
                 .status(status)
@@ -230,10 +230,10 @@ final class MollieQuery implements StateQuery {
         };
     }
 
-    private static EventDraft chargeback(JsonValue payment, JsonValue chargeback, String status, String time) {
+    private static EventBuilder chargeback(JsonValue payment, JsonValue chargeback, String status, String time) {
         String id = chargeback.scalarAt("/id");
 
-        EventDraft draft = draft(payment, id + ":" + status, "chargeback." + status)
+        EventBuilder draft = draft(payment, id + ":" + status, "chargeback." + status)
                 .bizType("dispute")
                 .transaction(id)
                 .status(status)
@@ -245,10 +245,10 @@ final class MollieQuery implements StateQuery {
                 : draft.reversal(EffectKind.CHARGEBACK_REVERSED, EffectKind.CHARGED_BACK, id);
     }
 
-    private static EventDraft draft(JsonValue payment, String eventId, String type) {
+    private static EventBuilder draft(JsonValue payment, String eventId, String type) {
 
         // The empty reference stands for an order's orderNumber, so that orderId gets MOLLIE_ORDER_RANK.
-        return new EventDraft(eventId)
+        return new EventBuilder(eventId)
                 .customer(
                         payment.scalarAt("/customerId"),
                         payment.scalarAt("/billingEmail"),
@@ -259,7 +259,7 @@ final class MollieQuery implements StateQuery {
                 .test(payment.scalarAt("/mode").equals("test"));
     }
 
-    private static EventDraft amount(EventDraft draft, JsonValue object, String pointer) {
+    private static EventBuilder amount(EventBuilder draft, JsonValue object, String pointer) {
         return draft.amount(object.scalarAt(pointer + "/value"), AMOUNTS, object.scalarAt(pointer + "/currency"));
     }
 

@@ -62,12 +62,12 @@ final class PayPalIpnQuery implements StateQuery {
         return Found.Failed.later(Sentence.of("outcome.query.ipn-unclear", Sentence.status(response.status())));
     }
 
-    private static Standing standing(Subject subject) {
+    private static PaymentStatus standing(Subject subject) {
         return switch (subject.claimed().getFirst().status()) {
-            case "Completed", "Processed" -> Standing.PAID;
-            case "Refunded", "Reversed" -> Standing.PAID_THEN_REFUNDED;
-            case "Denied", "Expired", "Failed", "Voided" -> Standing.ENDED_UNPAID;
-            default -> Standing.IN_PROGRESS;
+            case "Completed", "Processed" -> PaymentStatus.PAID;
+            case "Refunded", "Reversed" -> PaymentStatus.PAID_THEN_REFUNDED;
+            case "Denied", "Expired", "Failed", "Voided" -> PaymentStatus.ENDED_UNPAID;
+            default -> PaymentStatus.IN_PROGRESS;
         };
     }
 }

@@ -22,7 +22,7 @@ import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.Webhooks;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.PayPalLinks;
@@ -36,17 +36,17 @@ import tallygate.signature.WireText;
 final class PayPalQuery implements StateQuery, EventList {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final Set<String> PAID = Set.of("COMPLETED", "PARTIALLY_REFUNDED", "REFUNDED");
-    private static final Map<String, Standing> STANDINGS = Map.of(
+    private static final Map<String, PaymentStatus> STANDINGS = Map.of(
             "COMPLETED",
-            Standing.PAID,
+            PaymentStatus.PAID,
             "PARTIALLY_REFUNDED",
-            Standing.PAID_THEN_REFUNDED,
+            PaymentStatus.PAID_THEN_REFUNDED,
             "REFUNDED",
-            Standing.PAID_THEN_REFUNDED,
+            PaymentStatus.PAID_THEN_REFUNDED,
             "DECLINED",
-            Standing.ENDED_UNPAID,
+            PaymentStatus.ENDED_UNPAID,
             "FAILED",
-            Standing.ENDED_UNPAID);
+            PaymentStatus.ENDED_UNPAID);
     private static final Set<String> NO_SUCH_ID = Set.of("RESOURCE_NOT_FOUND", "INVALID_RESOURCE_ID");
     private static final int PAGE = 100;
     private static final Pattern NEXT_PAGE = Pattern.compile(
@@ -159,7 +159,7 @@ final class PayPalQuery implements StateQuery, EventList {
                 .effectIf(PAID.contains(status), EffectKind.PAID, id)
                 .movesNoMoneyIf(status.matches("PENDING|DECLINED|FAILED"))
                 .build(response.body());
-        return new Found.Known(STANDINGS.getOrDefault(status, Standing.IN_PROGRESS), List.of(event));
+        return new Found.Known(STANDINGS.getOrDefault(status, PaymentStatus.IN_PROGRESS), List.of(event));
     }
 
     private static Found refund(ApiResult.Response response) throws UnreadableException {
@@ -173,18 +173,18 @@ final class PayPalQuery implements StateQuery, EventList {
             return response.without("PayPal", "refund");
         }
         boolean isDone = status.equals("COMPLETED");
-        EventDraft draft = draft(refund, id + ":" + status)
+        EventBuilder draft = draft(refund, id + ":" + status)
                 .type("refund." + status)
                 .bizType("refund")
                 .payment(PayPalLinks.paymentId(refund));
         PaymentEvent event = draft.effectIf(isDone, EffectKind.REFUNDED, id)
                 .movesNoMoneyIf(!isDone)
                 .build(response.body());
-        return new Found.Known(isDone ? Standing.PAID_THEN_REFUNDED : Standing.IN_PROGRESS, List.of(event));
+        return new Found.Known(isDone ? PaymentStatus.PAID_THEN_REFUNDED : PaymentStatus.IN_PROGRESS, List.of(event));
     }
 
-    private static EventDraft draft(JsonValue object, String eventId) {
-        EventDraft draft = new EventDraft(eventId);
+    private static EventBuilder draft(JsonValue object, String eventId) {
+        EventBuilder draft = new EventBuilder(eventId);
         PayPalLinks.isSandbox(object).ifPresent(draft::test);
         return draft.firstOrder(PayPalLinks.orderReferences(object))
                 .transaction(object.scalarAt("/id"))

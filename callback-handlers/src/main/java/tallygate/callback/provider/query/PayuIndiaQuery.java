@@ -11,7 +11,7 @@ import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
@@ -54,7 +54,7 @@ final class PayuIndiaQuery implements StateQuery {
             return callback.scalarAt("/action").equals("refund")
                             && callback.scalarAt("/key").equals(merchantKey)
                             && id.matches(REQUEST_ID)
-                    ? Optional.of(new EventDraft(id)
+                    ? Optional.of(new EventBuilder(id)
                             .transaction(id)
                             .order(callback.scalarAt("/merchantTxnId"))
                             .build(request.body()))
@@ -110,7 +110,7 @@ final class PayuIndiaQuery implements StateQuery {
         }
         String status = result.scalarAt(refund + "/status");
         boolean isDone = status.equalsIgnoreCase("success");
-        PaymentEvent event = new EventDraft("refund:" + id + ":" + status)
+        PaymentEvent event = new EventBuilder("refund:" + id + ":" + status)
                 .type("refund")
                 .bizType("refund")
                 .transaction(id)
@@ -120,7 +120,8 @@ final class PayuIndiaQuery implements StateQuery {
                 .effectIf(isDone, EffectKind.REFUNDED, id)
                 .movesNoMoneyIf(status.matches("(?i)in progress|queued|requested|pending|failure|failed"))
                 .build(response.body());
-        Standing notRefunded = status.matches("(?i)failure|failed") ? Standing.PAID : Standing.IN_PROGRESS;
-        return new Found.Known(isDone ? Standing.PAID_THEN_REFUNDED : notRefunded, List.of(event));
+        PaymentStatus notRefunded =
+                status.matches("(?i)failure|failed") ? PaymentStatus.PAID : PaymentStatus.IN_PROGRESS;
+        return new Found.Known(isDone ? PaymentStatus.PAID_THEN_REFUNDED : notRefunded, List.of(event));
     }
 }

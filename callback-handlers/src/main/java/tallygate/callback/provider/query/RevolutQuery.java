@@ -10,7 +10,7 @@ import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
 
@@ -69,7 +69,7 @@ final class RevolutQuery implements StateQuery {
         boolean isRefund = type.equals("refund");
         // Id and digest equal the webhook's, so that it stays a duplicate of an event stored without api-key.
         // Field "0" mirrors the first entry of "digest:" in revolut.yaml, which these webhooks lack.
-        EventDraft draft = new EventDraft(webhook.eventId())
+        EventBuilder draft = new EventBuilder(webhook.eventId())
                 .customer(order.scalarAt("/customer/id"), order.scalarAt("/customer/email"))
                 .type(webhook.eventType())
                 .order(webhook.bizId())
@@ -83,6 +83,7 @@ final class RevolutQuery implements StateQuery {
                 .inheritsOrder(isRefund);
         Optional.ofNullable(EFFECTS.get(type)).ifPresent(kind -> draft.effect(kind, id));
         return new Found.Known(
-                isRefund ? Standing.PAID_THEN_REFUNDED : Standing.PAID, List.of(draft.build(response.body())));
+                isRefund ? PaymentStatus.PAID_THEN_REFUNDED : PaymentStatus.PAID,
+                List.of(draft.build(response.body())));
     }
 }

@@ -16,7 +16,7 @@ import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.Webhooks;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
@@ -29,12 +29,12 @@ import tallygate.callback.provider.read.UnreadableException;
  */
 final class SquareQuery implements StateQuery, EventList {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
-    private static final Map<String, Standing> STANDINGS = Map.of(
-            "COMPLETED", Standing.PAID,
-            "APPROVED", Standing.IN_PROGRESS,
-            "PENDING", Standing.IN_PROGRESS,
-            "CANCELED", Standing.ENDED_UNPAID,
-            "FAILED", Standing.ENDED_UNPAID);
+    private static final Map<String, PaymentStatus> STANDINGS = Map.of(
+            "COMPLETED", PaymentStatus.PAID,
+            "APPROVED", PaymentStatus.IN_PROGRESS,
+            "PENDING", PaymentStatus.IN_PROGRESS,
+            "CANCELED", PaymentStatus.ENDED_UNPAID,
+            "FAILED", PaymentStatus.ENDED_UNPAID);
 
     static final QueryDefinition DEFINITION = new QueryDefinition(
             "square",
@@ -68,7 +68,7 @@ final class SquareQuery implements StateQuery, EventList {
     public boolean reportsFailure(String eventType, byte[] content) {
         try {
             String status = JsonReader.read(content).scalarAt("/data/object/payment/status");
-            return STANDINGS.get(status) == Standing.ENDED_UNPAID;
+            return STANDINGS.get(status) == PaymentStatus.ENDED_UNPAID;
         } catch (UnreadableException _) {
             return false;
         }
@@ -107,7 +107,7 @@ final class SquareQuery implements StateQuery, EventList {
         String id = payment.scalarAt("/id");
         String status = payment.scalarAt("/status");
         boolean isPaid = status.equals("COMPLETED");
-        EventDraft draft = new EventDraft(id + ":" + status)
+        EventBuilder draft = new EventBuilder(id + ":" + status)
                 .type("payment." + status)
                 .firstOrder(payment.scalarAt("/reference_id"), payment.scalarAt("/order_id"))
                 .transaction(id)
@@ -120,7 +120,9 @@ final class SquareQuery implements StateQuery, EventList {
         boolean isRefunded =
                 isPaid && !payment.scalarAt("/refunded_money/amount").matches("0?");
         return new Found.Known(
-                isRefunded ? Standing.PAID_THEN_REFUNDED : STANDINGS.getOrDefault(status, Standing.IN_PROGRESS),
+                isRefunded
+                        ? PaymentStatus.PAID_THEN_REFUNDED
+                        : STANDINGS.getOrDefault(status, PaymentStatus.IN_PROGRESS),
                 List.of(event));
     }
 

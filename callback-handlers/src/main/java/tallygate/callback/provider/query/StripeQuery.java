@@ -24,7 +24,7 @@ import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.Webhooks;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonPath;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
@@ -207,7 +207,7 @@ final class StripeQuery implements StateQuery, EventList {
                 return found;
             }
         }
-        return new Found.Known(Standing.PAID, events);
+        return new Found.Known(PaymentStatus.PAID, events);
     }
 
     /** @param reader turns each object that the resource returns into its claims about the order */
@@ -246,7 +246,7 @@ final class StripeQuery implements StateQuery, EventList {
 
     /** @param begun the subscription that the object began; empty for none */
     private static PaymentEvent orderReference(JsonValue object, String begun) {
-        EventDraft draft = draft(object, "order-reference");
+        EventBuilder draft = draft(object, "order-reference");
         if (!begun.isEmpty()) {
             draft.reference(PaymentFacts.SUBSCRIPTION + begun).reference(PaymentFacts.SUBSCRIPTION_START + begun);
         }
@@ -263,7 +263,8 @@ final class StripeQuery implements StateQuery, EventList {
                             Sentence.of("outcome.query.named-status", "Stripe", Sentence.status(response.status())));
         }
         List<JsonValue> objects = json.members().containsKey("data") ? ApiJson.list(json, "data") : List.of(json);
-        return new Found.Known(Standing.PAID, objects.stream().flatMap(reader).toList());
+        return new Found.Known(
+                PaymentStatus.PAID, objects.stream().flatMap(reader).toList());
     }
 
     private static Found payment(ApiResult.Response response) throws UnreadableException {
@@ -277,7 +278,7 @@ final class StripeQuery implements StateQuery, EventList {
         }
         String status = intent.scalarAt("/status");
         boolean isPaid = status.equals("succeeded");
-        EventDraft draft = draft(intent, id + ":" + status)
+        EventBuilder draft = draft(intent, id + ":" + status)
                 .type("payment_intent." + status)
                 .amount(
                         intent.scalarAt(isPaid ? "/amount_received" : "/amount"),
@@ -296,16 +297,16 @@ final class StripeQuery implements StateQuery, EventList {
                 : new Found.NoSuch(Sentence.of("outcome.query.stripe-none", object));
     }
 
-    private static Standing standing(JsonValue intent, String status) {
+    private static PaymentStatus standing(JsonValue intent, String status) {
         if (status.equals("succeeded")) {
             boolean isUnrefunded =
                     intent.scalarAt("/latest_charge/amount_refunded").matches("0?");
-            return isUnrefunded ? Standing.PAID : Standing.PAID_THEN_REFUNDED;
+            return isUnrefunded ? PaymentStatus.PAID : PaymentStatus.PAID_THEN_REFUNDED;
         }
         if (status.equals("canceled")) {
-            return Standing.ENDED_UNPAID;
+            return PaymentStatus.ENDED_UNPAID;
         }
-        return OPEN.contains(status) ? Standing.OPEN : Standing.IN_PROGRESS;
+        return OPEN.contains(status) ? PaymentStatus.OPEN : PaymentStatus.IN_PROGRESS;
     }
 
     private static Found refund(ApiResult.Response response) throws UnreadableException {
@@ -319,18 +320,18 @@ final class StripeQuery implements StateQuery, EventList {
         }
         String status = refund.scalarAt("/status");
         boolean isDone = status.equals("succeeded");
-        EventDraft draft = draft(refund, id + ":" + status)
+        EventBuilder draft = draft(refund, id + ":" + status)
                 .type("refund." + status)
                 .bizType("refund")
                 .amount(refund.scalarAt("/amount"), AMOUNTS, refund.scalarAt("/currency"));
         PaymentEvent event = draft.effectIf(isDone, EffectKind.REFUNDED, id)
                 .movesNoMoneyIf(!isDone)
                 .build(response.body());
-        return new Found.Known(isDone ? Standing.PAID_THEN_REFUNDED : Standing.IN_PROGRESS, List.of(event));
+        return new Found.Known(isDone ? PaymentStatus.PAID_THEN_REFUNDED : PaymentStatus.IN_PROGRESS, List.of(event));
     }
 
-    private static EventDraft draft(JsonValue object, String eventId) {
-        EventDraft draft = new EventDraft(eventId);
+    private static EventBuilder draft(JsonValue object, String eventId) {
+        EventBuilder draft = new EventBuilder(eventId);
         if (object.members().containsKey("livemode")) {
             draft.test(object.scalarAt("/livemode").equals("false"));
         }

@@ -15,9 +15,9 @@ import tallygate.callback.Sentence;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.StateQuery.Found;
-import tallygate.callback.provider.StateQuery.Standing;
+import tallygate.callback.provider.StateQuery.PaymentStatus;
 import tallygate.callback.provider.Webhooks;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
@@ -79,7 +79,7 @@ final class StripeThinEvents {
             return get(account, "/v1/events/" + Api.encoded(snapshot), tools, ApiResult.Response::body);
         }
         if (!thin.facts().announcement().isOfMoney()) {
-            return new Found.Known(Standing.IN_PROGRESS, List.of());
+            return new Found.Known(PaymentStatus.IN_PROGRESS, List.of());
         }
         Optional<Instant> created = Moments.iso(event.scalarAt("/created"));
         return object.isEmpty() || created.isEmpty()
@@ -98,7 +98,8 @@ final class StripeThinEvents {
         return ApiResult.queryState(account.get(resource), tools, response -> {
             String id = response.json().scalarAt("/id");
             return response.isSuccess() && !id.isEmpty()
-                    ? new Found.Known(Standing.IN_PROGRESS, List.of(new EventDraft(id).build(content.apply(response))))
+                    ? new Found.Known(
+                            PaymentStatus.IN_PROGRESS, List.of(new EventBuilder(id).build(content.apply(response))))
                     : response.without("Stripe", "event or its object");
         });
     }

@@ -12,7 +12,7 @@ import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
@@ -135,7 +135,7 @@ final class TossQuery implements StateQuery {
     }
 
     private static PaymentEvent payment(JsonValue payment, String key, String status, byte[] body) {
-        EventDraft draft = draft(payment, key + ":" + status)
+        EventBuilder draft = draft(payment, key + ":" + status)
                 .type("payment." + status)
                 .transaction(key)
                 .status(status)
@@ -151,7 +151,7 @@ final class TossQuery implements StateQuery {
     private static PaymentEvent cancel(JsonValue payment, JsonValue cancel, String key, byte[] body) {
         String id = cancel.scalarAt("/transactionKey");
         String status = cancel.scalarAt("/cancelStatus", DONE);
-        EventDraft draft = draft(payment, id + ":" + status)
+        EventBuilder draft = draft(payment, id + ":" + status)
                 .type("cancel." + status)
                 .bizType("refund")
                 .transaction(id)
@@ -166,25 +166,29 @@ final class TossQuery implements StateQuery {
                 .build(body);
     }
 
-    private static EventDraft draft(JsonValue payment, String eventId) {
-        return new EventDraft(eventId).payment(payment.scalarAt("/paymentKey")).order(payment.scalarAt("/orderId"));
+    private static EventBuilder draft(JsonValue payment, String eventId) {
+        return new EventBuilder(eventId)
+                .payment(payment.scalarAt("/paymentKey"))
+                .order(payment.scalarAt("/orderId"));
     }
 
     private static String currency(JsonValue payment) {
         return payment.scalarAt("/currency", "KRW");
     }
 
-    private static Standing standing(JsonValue payment) {
+    private static PaymentStatus standing(JsonValue payment) {
         String status = payment.scalarAt("/status");
         if (status.equals(DONE)) {
-            return Standing.PAID;
+            return PaymentStatus.PAID;
         }
         if (CANCELED.contains(status)) {
-            return payment.scalarAt("/approvedAt").isEmpty() ? Standing.ENDED_UNPAID : Standing.PAID_THEN_REFUNDED;
+            return payment.scalarAt("/approvedAt").isEmpty()
+                    ? PaymentStatus.ENDED_UNPAID
+                    : PaymentStatus.PAID_THEN_REFUNDED;
         }
         if (ENDED.contains(status)) {
-            return Standing.ENDED_UNPAID;
+            return PaymentStatus.ENDED_UNPAID;
         }
-        return status.equals("IN_PROGRESS") ? Standing.IN_PROGRESS : Standing.OPEN;
+        return status.equals("IN_PROGRESS") ? PaymentStatus.IN_PROGRESS : PaymentStatus.OPEN;
     }
 }

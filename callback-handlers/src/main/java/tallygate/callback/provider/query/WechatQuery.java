@@ -15,7 +15,7 @@ import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
@@ -176,7 +176,7 @@ final class WechatQuery implements StateQuery {
             return new Found.NoSuch(Sentence.of("outcome.query.wechat-refund"));
         }
         String status = refund.scalarAt("/status");
-        EventDraft draft = new EventDraft(id + ":" + status)
+        EventBuilder draft = new EventBuilder(id + ":" + status)
                 .type("REFUND." + status)
                 .bizType("refund")
                 .order(refund.scalarAt("/out_trade_no"))
@@ -189,7 +189,7 @@ final class WechatQuery implements StateQuery {
         PaymentEvent event = draft.effectIf(isDone, EffectKind.REFUNDED, id)
                 .movesNoMoneyIf(status.matches("CLOSED|PROCESSING"))
                 .build(response.body());
-        return new Found.Known(isDone ? Standing.PAID_THEN_REFUNDED : Standing.IN_PROGRESS, List.of(event));
+        return new Found.Known(isDone ? PaymentStatus.PAID_THEN_REFUNDED : PaymentStatus.IN_PROGRESS, List.of(event));
     }
 
     private List<String> resources(Subject subject) {
@@ -217,10 +217,10 @@ final class WechatQuery implements StateQuery {
     }
 
     /** Money that has gone back outweighs a payment, and a payment outweighs the rest. */
-    private static Standing standingOfAll(List<PaymentEvent> subOrders) {
-        List<Standing> all =
+    private static PaymentStatus standingOfAll(List<PaymentEvent> subOrders) {
+        List<PaymentStatus> all =
                 subOrders.stream().map(event -> standing(event.status())).toList();
-        return Stream.of(Standing.PAID_THEN_REFUNDED, Standing.PAID)
+        return Stream.of(PaymentStatus.PAID_THEN_REFUNDED, PaymentStatus.PAID)
                 .filter(all::contains)
                 .findFirst()
                 .orElse(all.getFirst());
@@ -277,7 +277,7 @@ final class WechatQuery implements StateQuery {
     private static PaymentEvent event(JsonValue order, byte[] body) {
         String state = order.scalarAt("/trade_state");
         String number = order.firstScalar("/transaction_id", "/out_trade_no");
-        EventDraft draft = new EventDraft(number + ":" + state)
+        EventBuilder draft = new EventBuilder(number + ":" + state)
                 .type("TRANSACTION." + state)
                 .order(order.scalarAt("/out_trade_no"))
                 .transaction(order.scalarAt("/transaction_id"))
@@ -292,13 +292,13 @@ final class WechatQuery implements StateQuery {
                 .build(body);
     }
 
-    private static Standing standing(String state) {
+    private static PaymentStatus standing(String state) {
         if (PAID.contains(state)) {
-            return state.equals("SUCCESS") ? Standing.PAID : Standing.PAID_THEN_REFUNDED;
+            return state.equals("SUCCESS") ? PaymentStatus.PAID : PaymentStatus.PAID_THEN_REFUNDED;
         }
         if (ENDED.contains(state)) {
-            return Standing.ENDED_UNPAID;
+            return PaymentStatus.ENDED_UNPAID;
         }
-        return state.equals("NOTPAY") ? Standing.OPEN : Standing.IN_PROGRESS;
+        return state.equals("NOTPAY") ? PaymentStatus.OPEN : PaymentStatus.IN_PROGRESS;
     }
 }

@@ -10,10 +10,10 @@ import tallygate.callback.Announcement;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.BusinessDigest;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
 import tallygate.callback.provider.read.UnreadableException;
@@ -102,7 +102,7 @@ final class EventReader {
             throw UnreadableException.refused(
                     "the event has neither id nor type, and the signature does not cover the whole body");
         }
-        EventDraft draft = new EventDraft(id.isEmpty() ? idOf(scope, content) : id)
+        EventBuilder draft = new EventBuilder(id.isEmpty() ? idOf(scope, content) : id)
                 .type(type)
                 .status(status)
                 .order(order.text(), order.position())
@@ -127,12 +127,12 @@ final class EventReader {
             markLiveOrTest(scope, draft);
         }
         if (Condition.anyMatches(rule.ping(), scope)) {
-            draft.hold(Judgement.Genuine.PROBE);
+            draft.hold(VerificationResult.Genuine.PROBE);
         }
         return draft.build(content);
     }
 
-    private void override(Scope scope, EventDraft draft) throws UnreadableException {
+    private void override(Scope scope, EventBuilder draft) throws UnreadableException {
         EventRule.Overrides overrides = rule.overrides();
         overridden(scope, "status", overrides.status()).ifPresent(draft::status);
         overrideOrder(scope, draft);
@@ -155,7 +155,7 @@ final class EventReader {
      * Applies {@code overrides.order}, whose position is the order's rank. A list that begins with {@code event:order}
      * extends the main {@code order:} list, so its further entries rank after all of those.
      */
-    private void overrideOrder(Scope scope, EventDraft draft) throws UnreadableException {
+    private void overrideOrder(Scope scope, EventBuilder draft) throws UnreadableException {
         Choice overrides = rule.overrides().order();
         Optional<Choice.Match> match =
                 overrides.match(scope).filter(found -> !found.text().isEmpty());
@@ -178,7 +178,7 @@ final class EventReader {
     }
 
     /** An event that lacks the provider's flag is neither live nor a test. */
-    private void markLiveOrTest(Scope scope, EventDraft draft) throws UnreadableException {
+    private void markLiveOrTest(Scope scope, EventBuilder draft) throws UnreadableException {
         for (Condition condition : rule.test()) {
             for (Condition.Test flag : condition.tests()) {
                 if (!flag.value().text(scope).isEmpty()) {
@@ -197,7 +197,7 @@ final class EventReader {
     }
 
     /** @return the unit that the amount was read in */
-    private Optional<Amounts> amount(Scope scope, EventDraft draft) throws UnreadableException {
+    private Optional<Amounts> amount(Scope scope, EventBuilder draft) throws UnreadableException {
         for (EventRule.AmountChoice choice : rule.amounts()) {
             if (choice.when().matches(scope)) {
                 String text = readField(scope, "amount", choice.value());
@@ -211,7 +211,7 @@ final class EventReader {
         return Optional.empty();
     }
 
-    private static void subtract(Scope scope, EventDraft draft, EventRule.AmountChoice choice)
+    private static void subtract(Scope scope, EventBuilder draft, EventRule.AmountChoice choice)
             throws UnreadableException {
         String part = choice.less().text(scope);
         if (!part.isEmpty()) {
@@ -229,7 +229,7 @@ final class EventReader {
         return Optional.empty();
     }
 
-    private void digest(Scope scope, EventDraft draft) throws UnreadableException {
+    private void digest(Scope scope, EventBuilder draft) throws UnreadableException {
         for (int i = 0; i < rule.digest().size(); i++) {
             Template part = rule.digest().get(i);
             String name = Integer.toString(i);
@@ -243,7 +243,7 @@ final class EventReader {
         }
     }
 
-    private void effect(Scope scope, EventDraft draft, Optional<Amounts> unit) throws UnreadableException {
+    private void effect(Scope scope, EventBuilder draft, Optional<Amounts> unit) throws UnreadableException {
         for (EventRule.EffectChoice choice : rule.effects()) {
             if (choice.when().matches(scope)) {
                 String reference = choice.reference().text(scope);
@@ -268,7 +268,7 @@ final class EventReader {
         }
     }
 
-    private void announce(Scope scope, EventDraft draft, Optional<Amounts> unit) throws UnreadableException {
+    private void announce(Scope scope, EventBuilder draft, Optional<Amounts> unit) throws UnreadableException {
         for (EventRule.AnnouncementChoice choice : rule.announces()) {
             String total = choice.total().text(scope);
             if (!total.isEmpty() && unit.isPresent() && choice.when().matches(scope)) {
@@ -314,7 +314,7 @@ final class EventReader {
 
     /** Signed but unparsable. It is held for an operator, since a retry would carry the same content. */
     private static PaymentEvent unreadable(byte[] content) {
-        return new EventDraft("sha256:" + HashAlgorithm.SHA256.hex(content))
+        return new EventBuilder("sha256:" + HashAlgorithm.SHA256.hex(content))
                 .bizType("notice")
                 .booksNoMoney()
                 .digestField("content", HashAlgorithm.SHA256.hex(content))

@@ -7,14 +7,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.Finding;
 import tallygate.callback.provider.HeldKey;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.Resigner;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.LetterCase;
 import tallygate.signature.RawRequest;
@@ -41,11 +41,12 @@ final class RecipeProvider implements BoundProvider {
     }
 
     @Override
-    public Judgement judge(RawRequest request, Optional<Instant> at) {
+    public VerificationResult judge(RawRequest request, Optional<Instant> at) {
         Scope scope = new Scope(request, endpoint);
-        Optional<Answer> handshake = ResponseRule.find(recipe.responses().handshakes(), scope);
+        Optional<CallbackResponse> handshake =
+                ResponseRule.find(recipe.responses().handshakes(), scope);
         if (handshake.isPresent()) {
-            return new Judgement.Handshake(handshake.get());
+            return new VerificationResult.Handshake(handshake.get());
         }
         try {
             return switch (new Verification(modes).of(scope)) {
@@ -73,7 +74,7 @@ final class RecipeProvider implements BoundProvider {
     }
 
     /** Checks timestamp and merchant, which can be trusted only after the signature. */
-    private Judgement validateAndParse(Scope scope, SignatureResult.Valid signed, Optional<Instant> at)
+    private VerificationResult validateAndParse(Scope scope, SignatureResult.Valid signed, Optional<Instant> at)
             throws UnreadableException {
         scope.parsedSignature(signed.parsedSignature());
         scope.secret(signed.secret());
@@ -93,24 +94,24 @@ final class RecipeProvider implements BoundProvider {
         }
         List<PaymentEvent> events = reader.read(scope, signed.mode().signsBody());
         scope.item(null);
-        return new Judgement.Genuine(
+        return new VerificationResult.Genuine(
                 events,
                 "",
                 signed.keyId(),
                 ResponseRule.first(recipe.responses().success(), scope));
     }
 
-    private Judgement reject(Scope scope, Reason reason, String detail) {
-        return new Judgement.Refused(
+    private VerificationResult reject(Scope scope, Reason reason, String detail) {
+        return new VerificationResult.Refused(
                 reason, detail, ResponseRule.first(recipe.responses().refuse(), scope));
     }
 
-    private static Judgement unreadable(Scope scope, UnreadableException e) {
+    private static VerificationResult unreadable(Scope scope, UnreadableException e) {
         int bytes = scope.request().body().length;
-        return new Judgement.Refused(
+        return new VerificationResult.Refused(
                 Reason.BODY_MALFORMED,
                 e.getMessage() + ", body of " + bytes + " bytes",
-                Answer.empty(UNREADABLE_STATUS));
+                CallbackResponse.empty(UNREADABLE_STATUS));
     }
 
     @Override
@@ -124,14 +125,14 @@ final class RecipeProvider implements BoundProvider {
     }
 
     @Override
-    public Optional<Answer> definedSuccess(RawRequest webhook) {
+    public Optional<CallbackResponse> definedSuccess(RawRequest webhook) {
         Scope scope = new Scope(webhook, endpoint);
         scope.innerFrom(recipe.events().inner());
         return ResponseRule.find(recipe.responses().success(), scope);
     }
 
     @Override
-    public Answer tryAgain() {
+    public CallbackResponse tryAgain() {
         return ResponseRule.first(recipe.responses().tryAgain(), new Scope(NO_REQUEST, endpoint));
     }
 

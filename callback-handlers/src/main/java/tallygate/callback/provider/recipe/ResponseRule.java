@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.RawRequest;
 
@@ -22,13 +22,14 @@ record ResponseRule(Condition when, int status, String contentType, Template bod
     }
 
     /** The response of the first rule that applies, or else the last rule's status without a body. */
-    static Answer first(List<ResponseRule> rules, Scope scope) {
-        return find(rules, scope).orElseGet(() -> Answer.empty(rules.getLast().status()));
+    static CallbackResponse first(List<ResponseRule> rules, Scope scope) {
+        return find(rules, scope)
+                .orElseGet(() -> CallbackResponse.empty(rules.getLast().status()));
     }
 
-    static Optional<Answer> find(List<ResponseRule> rules, Scope scope) {
+    static Optional<CallbackResponse> find(List<ResponseRule> rules, Scope scope) {
         for (ResponseRule rule : rules) {
-            Optional<Answer> answer = rule.ifApplies(scope);
+            Optional<CallbackResponse> answer = rule.ifApplies(scope);
             if (answer.isPresent()) {
                 return answer;
             }
@@ -37,7 +38,7 @@ record ResponseRule(Condition when, int status, String contentType, Template bod
     }
 
     /** The response if the rule applies. A rule about absent content does not apply. */
-    Optional<Answer> ifApplies(Scope scope) {
+    Optional<CallbackResponse> ifApplies(Scope scope) {
         try {
             return when.matches(scope) ? Optional.of(answer(scope)) : Optional.empty();
         } catch (UnreadableException e) {
@@ -51,7 +52,7 @@ record ResponseRule(Condition when, int status, String contentType, Template bod
      *
      * @param answer what this rule responds to the webhook
      */
-    Optional<Predicate<String>> successTest(Answer answer, Endpoint endpoint) {
+    Optional<Predicate<String>> successTest(CallbackResponse answer, Endpoint endpoint) {
         if (accepts.isEmpty()) {
             String text = new String(answer.body(), StandardCharsets.UTF_8).strip();
             boolean isPlain = !text.isEmpty() && !text.startsWith("{") && !text.startsWith("<");
@@ -69,8 +70,8 @@ record ResponseRule(Condition when, int status, String contentType, Template bod
         }
     }
 
-    private Answer answer(Scope scope) throws UnreadableException {
+    private CallbackResponse answer(Scope scope) throws UnreadableException {
         byte[] bytes = body.text(scope).getBytes(StandardCharsets.UTF_8);
-        return new Answer(status, contentType, bytes.length > ECHO_BYTES_MAX ? new byte[0] : bytes);
+        return new CallbackResponse(status, contentType, bytes.length > ECHO_BYTES_MAX ? new byte[0] : bytes);
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
@@ -82,22 +82,26 @@ class BodyBytesTest {
     @Tag("O-076")
     void anEventWithoutAnIdIsRejectedOrHasTheSameIdEachTime(String id) {
         String body = "{" + id + "\"type\":\"a\",\"object\":\"event\"}";
-        Judgement first = judged(body);
-        Judgement second = judged(body);
+        VerificationResult first = judged(body);
+        VerificationResult second = judged(body);
         switch (first) {
-            case Judgement.Refused refused ->
+            case VerificationResult.Refused refused ->
                 assertThat(refused.answer().status()).isEqualTo(400);
-            case Judgement.Genuine genuine ->
+            case VerificationResult.Genuine genuine ->
                 assertThat(genuine.events()).singleElement().satisfies(event -> {
                     assertThat(event.eventId()).isNotBlank();
-                    assertThat(((Judgement.Genuine) second).events().getFirst().eventId())
+                    assertThat(((VerificationResult.Genuine) second)
+                                    .events()
+                                    .getFirst()
+                                    .eventId())
                             .isEqualTo(event.eventId());
                 });
-            case Judgement.NeedsConfirmation _, Judgement.Handshake _ -> throw new AssertionError(first.toString());
+            case VerificationResult.NeedsConfirmation _, VerificationResult.Handshake _ ->
+                throw new AssertionError(first.toString());
         }
     }
 
-    private static Judgement judged(String body) {
+    private static VerificationResult judged(String body) {
         return endpoint().provider().judge(signed(body), Optional.of(ProviderFixture.NOW));
     }
 
@@ -115,7 +119,7 @@ class BodyBytesTest {
     @Tag("O-102")
     @Tag("T-19")
     void rejectsDuplicateJsonKeyDespiteValidSignature() {
-        Judgement.Refused refused =
+        VerificationResult.Refused refused =
                 endpoint().refused(signed("{\"id\":\"evt_1\",\"amount\":100,\"amount\":1,\"id\":\"evt_2\"}"));
         assertThat(refused.reason()).isEqualTo(Reason.BODY_MALFORMED);
         assertThat(refused.answer().status()).isEqualTo(400);

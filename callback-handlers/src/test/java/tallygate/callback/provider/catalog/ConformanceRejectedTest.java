@@ -13,9 +13,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.CallbackMaker.Spoil;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEndpoint;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
@@ -38,7 +38,7 @@ class ConformanceRejectedTest {
     }
 
     private static List<PaymentEvent> proven(ProviderFixture fixture, RawRequest request) {
-        var refused = (Judgement.Refused) fixture.provider().judge(request, Optional.of(ProviderFixture.NOW));
+        var refused = (VerificationResult.Refused) fixture.provider().judge(request, Optional.of(ProviderFixture.NOW));
         return fixture.provider().readRejected(request, refused.reason(), ProviderFixture.NOW);
     }
 

@@ -15,9 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tallygate.callback.PaymentFacts.Mode;
 import tallygate.callback.provider.Credentials;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEndpoint;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.Hmac;
 import tallygate.signature.RawRequest;
 
@@ -62,7 +62,7 @@ class ConformanceSampleMarkTest {
         ProviderFixture fixture = ProviderFixture.of(endpoint);
         String id = "tallygate-test-0123456789ab";
         var test = new SampleEvent("", id, 1, id, id, OptionalLong.of(100), "");
-        Judgement.Genuine genuine =
+        VerificationResult.Genuine genuine =
                 fixture.genuine(fixture.maker().genuine(test, ProviderFixture.URL, ProviderFixture.NOW));
         assertThat(genuine.events())
                 .isNotEmpty()

@@ -22,10 +22,10 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.CallbackMaker.Spoil;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.HeldKey;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEndpoint;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.code.CodeEndpoints;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
@@ -66,7 +66,7 @@ class ConformanceTest {
     @MethodSource("signed")
     void verifiesGeneratedCallbackAndReportsKey(SampleEndpoint endpoint) {
         ProviderFixture fixture = ProviderFixture.of(endpoint);
-        Judgement.Genuine genuine = fixture.genuine(fixture.request());
+        VerificationResult.Genuine genuine = fixture.genuine(fixture.request());
         assertThat(genuine.events()).isNotEmpty();
         assertThat(genuine.success().status()).isBetween(200, 299);
         assertThat(fixture.provider().keys()).extracting(HeldKey::id).contains(genuine.keyId());
@@ -136,7 +136,7 @@ class ConformanceTest {
         ProviderFixture fixture = ProviderFixture.of(endpoint);
         RawRequest old = fixture.maker()
                 .genuine(ProviderFixture.EVENT, ProviderFixture.URL, ProviderFixture.NOW.minusSeconds(10_000_000));
-        assertThat(fixture.provider().judge(old, Optional.empty())).isInstanceOf(Judgement.Genuine.class);
+        assertThat(fixture.provider().judge(old, Optional.empty())).isInstanceOf(VerificationResult.Genuine.class);
     }
 
     @ParameterizedTest
@@ -154,10 +154,11 @@ class ConformanceTest {
         RawRequest request = fixture.request();
         for (Header header : request.headers()) {
             switch (fixture.judge(ProviderFixture.without(request, header))) {
-                case Judgement.Refused refused ->
+                case VerificationResult.Refused refused ->
                     assertThat(refused.answer().status()).isGreaterThanOrEqualTo(400);
-                case Judgement.Genuine genuine -> assertThat(genuine.events()).isNotEmpty();
-                case Judgement.NeedsConfirmation _, Judgement.Handshake _ ->
+                case VerificationResult.Genuine genuine ->
+                    assertThat(genuine.events()).isNotEmpty();
+                case VerificationResult.NeedsConfirmation _, VerificationResult.Handshake _ ->
                     throw new AssertionError(header.name() + " decides whether a signature is required");
             }
         }
@@ -169,8 +170,8 @@ class ConformanceTest {
         ProviderFixture fixture = ProviderFixture.of(endpoint);
         RawRequest request = fixture.request();
         for (Header header : request.headers()) {
-            Judgement first = fixture.judge(ProviderFixture.doubled(request, header, "0", true));
-            Judgement last = fixture.judge(ProviderFixture.doubled(request, header, "0", false));
+            VerificationResult first = fixture.judge(ProviderFixture.doubled(request, header, "0", true));
+            VerificationResult last = fixture.judge(ProviderFixture.doubled(request, header, "0", false));
             assertThat(first.getClass()).as(header.name()).isEqualTo(last.getClass());
         }
     }
@@ -320,9 +321,9 @@ class ConformanceTest {
     private static List<PaymentEvent> unknownDisputeEvents(ProviderFixture fixture) {
         String type = "chargeback_posted";
         var sample = new SampleEvent(type, "EV-1", 1, "A-7", "7001", OptionalLong.of(100), "");
-        Judgement result = fixture.provider()
+        VerificationResult result = fixture.provider()
                 .judge(fixture.maker().genuine(sample, ProviderFixture.URL, ProviderFixture.NOW), Optional.empty());
-        return result instanceof Judgement.Genuine genuine
+        return result instanceof VerificationResult.Genuine genuine
                 ? genuine.events().stream()
                         .filter(event -> (event.eventType() + event.status()).contains(type))
                         .filter(event -> event.effect().isEmpty())

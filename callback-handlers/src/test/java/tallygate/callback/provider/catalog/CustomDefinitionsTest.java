@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.provider.Binding;
 import tallygate.callback.provider.Credentials;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 
 /** Custom provider definitions. */
 class CustomDefinitionsTest {
@@ -52,13 +52,13 @@ class CustomDefinitionsTest {
         Binding binding = loaded("own.yaml", ACME).bind("acme-pay", "shop", secret);
         assertThat(binding).isInstanceOf(Binding.Bound.class);
         ProviderFixture fixture = new ProviderFixture(((Binding.Bound) binding).provider());
-        Judgement.Genuine genuine = fixture.genuine(fixture.request());
+        VerificationResult.Genuine genuine = fixture.genuine(fixture.request());
         assertThat(genuine.events().getFirst().amountMinor()).hasValue(12_300);
         assertThat(fixture.provider()
                         .judge(
                                 fixture.maker().forged(ProviderFixture.EVENT, ProviderFixture.URL, ProviderFixture.NOW),
                                 Optional.empty()))
-                .isInstanceOf(Judgement.Refused.class);
+                .isInstanceOf(VerificationResult.Refused.class);
     }
 
     @Test

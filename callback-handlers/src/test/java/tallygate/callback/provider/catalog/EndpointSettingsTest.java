@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.SampleEndpoint;
 import tallygate.callback.provider.code.CodeEndpoints;
-import tallygate.callback.provider.offline.JudgementReport;
+import tallygate.callback.provider.offline.VerificationReport;
 import tallygate.signature.HashAlgorithm;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
@@ -113,7 +113,7 @@ class EndpointSettingsTest {
         RawRequest request = StripeSigned.signed(
                 "{\"id\":\"evt_1\",\"type\":\"payment_intent.succeeded\",\"data\":{\"object\":{\"id\":\"pi_1\",\"currency\":\"usd\",\"amount\":\""
                         + amount + "\"}}}");
-        assertThat(JudgementReport.of("shop", StripeSigned.endpoint().provider(), request, Optional.empty()))
+        assertThat(VerificationReport.of("shop", StripeSigned.endpoint().provider(), request, Optional.empty()))
                 .contains("\"effectKey\":null", "\"effectWithoutAmount\":\"paid:pi_1\"");
     }
 

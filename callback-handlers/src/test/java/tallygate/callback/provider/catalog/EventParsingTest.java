@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.Credentials.Value;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEndpoint;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.RawRequest;
@@ -81,7 +81,7 @@ class EventParsingTest {
     void acknowledgesEveryAdyenDelivery() {
         ProviderFixture adyen = ProviderFixture.of(SampleEndpoint.withSecret("adyen", "0011223344556677".repeat(4)));
         for (int delivery = 0; delivery < 2; delivery++) {
-            Answer answer = adyen.genuine(adyen.request()).success();
+            CallbackResponse answer = adyen.genuine(adyen.request()).success();
             assertThat(answer.status()).isEqualTo(200);
             assertThat(new String(answer.body(), StandardCharsets.US_ASCII)).isEqualTo("[accepted]");
         }
@@ -156,7 +156,7 @@ class EventParsingTest {
         RawRequest request = ProviderFixture.of(adyen).request();
         String body =
                 new String(request.body(), StandardCharsets.UTF_8).replace("\"live\":\"true\"", "\"live\":" + flag);
-        Judgement.Genuine genuine = with(adyen, "environment", "live")
+        VerificationResult.Genuine genuine = with(adyen, "environment", "live")
                 .genuine(ProviderFixture.withBody(request, body.getBytes(StandardCharsets.UTF_8)));
         assertThat(genuine.events().getFirst().hold()).isEqualTo(hold);
     }
@@ -168,7 +168,7 @@ class EventParsingTest {
         String first = new String(adyen.request().body(), StandardCharsets.UTF_8);
         String item = first.substring(first.indexOf("[{") + 1, first.lastIndexOf(']'));
         String twice = first.replace(item, item + "," + item.replace("7000000001", "7000000002"));
-        Judgement.Refused refused =
+        VerificationResult.Refused refused =
                 adyen.refused(ProviderFixture.withBody(adyen.request(), twice.getBytes(StandardCharsets.UTF_8)));
         assertThat(refused.reason()).isEqualTo(Reason.SIGNATURE_MISMATCH);
         assertThat(refused.detail()).startsWith("item 1 of 2");
@@ -193,9 +193,10 @@ class EventParsingTest {
                 List.of(new tallygate.signature.Header("X-GCS-Webhooks-Endpoint-Verification", "challenge-1")),
                 new byte[0],
                 "");
-        Judgement judgement = worldline.judge(get);
-        assertThat(judgement).isInstanceOf(Judgement.Handshake.class);
-        assertThat(new String(((Judgement.Handshake) judgement).answer().body(), StandardCharsets.UTF_8))
+        VerificationResult judgement = worldline.judge(get);
+        assertThat(judgement).isInstanceOf(VerificationResult.Handshake.class);
+        assertThat(new String(
+                        ((VerificationResult.Handshake) judgement).answer().body(), StandardCharsets.UTF_8))
                 .isEqualTo("challenge-1");
     }
 
@@ -223,7 +224,7 @@ class EventParsingTest {
                 .filter(endpoint -> endpoint.variant().equals("snap-bi"))
                 .findFirst()
                 .orElseThrow());
-        Answer answer = snap.genuine(snap.maker()
+        CallbackResponse answer = snap.genuine(snap.maker()
                         .genuine(ProviderFixture.EVENT, ProviderFixture.URL + "/v1.0/" + path, ProviderFixture.NOW))
                 .success();
         assertThat(JsonReader.read(answer.body()).scalarAt("/responseCode")).isEqualTo(code);

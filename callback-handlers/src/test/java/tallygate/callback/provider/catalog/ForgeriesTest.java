@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.CallbackMaker.Spoil;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEndpoint;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
@@ -80,13 +80,14 @@ class ForgeriesTest {
         List<Forgery> forgeries = forgeries(genuine);
         for (Forgery forgery : forgeries) {
             switch (fixture.judge(forgery.request)) {
-                case Judgement.Refused r -> {
+                case VerificationResult.Refused r -> {
                     refused++;
                     assertThat(r.answer().status()).as(forgery.what).isGreaterThanOrEqualTo(400);
                 }
-                case Judgement.Genuine taken ->
+                case VerificationResult.Genuine taken ->
                     assertNoOtherMoney(endpoint, signsBody, forgery.what, said, taken.events());
-                case Judgement.NeedsConfirmation _, Judgement.Handshake _ -> {} // Neither carries an event.
+                case VerificationResult.NeedsConfirmation _,
+                        VerificationResult.Handshake _ -> {} // Neither carries an event.
             }
         }
         assertThat(forgeries).hasSizeGreaterThan(FORGERIES_MIN);
@@ -135,7 +136,7 @@ class ForgeriesTest {
             List<Forgery> all = renamed(genuine);
             all.addAll(forgeries(genuine));
             for (Forgery each : all) {
-                if (fixture.judge(each.request) instanceof Judgement.Genuine taken
+                if (fixture.judge(each.request) instanceof VerificationResult.Genuine taken
                         && !identities(taken.events()).equals(said)) {
                     loose.add(endpoint.provider());
                 }

@@ -15,8 +15,8 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEndpoint;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.code.CodeEndpoints;
 import tallygate.signature.RawRequest;
 
@@ -64,7 +64,7 @@ public class JudgeBenchmark {
     }
 
     @Benchmark
-    public Judgement judge() {
+    public VerificationResult judge() {
         return made.provider().judge(genuine, Optional.of(ProviderFixture.NOW));
     }
 }

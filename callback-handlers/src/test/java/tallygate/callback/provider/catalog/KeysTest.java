@@ -18,9 +18,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.provider.Binding;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.Credentials.Value;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.Problem;
 import tallygate.callback.provider.RsaKeys;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
@@ -44,8 +44,8 @@ class KeysTest {
     @Tag("T-05")
     void acceptsBothRotationSecretsButNotRetiredOne() {
         ProviderFixture both = endpoint(SECRET, OLD_SECRET);
-        Judgement.Genuine current = both.genuine(endpoint(SECRET).request());
-        Judgement.Genuine previous = both.genuine(endpoint(OLD_SECRET).request());
+        VerificationResult.Genuine current = both.genuine(endpoint(SECRET).request());
+        VerificationResult.Genuine previous = both.genuine(endpoint(OLD_SECRET).request());
         assertThat(current.keyId()).isNotEqualTo(previous.keyId());
         both.refused(endpoint("whsec_retired").request());
     }

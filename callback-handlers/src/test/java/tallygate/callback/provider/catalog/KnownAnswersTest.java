@@ -9,14 +9,15 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEndpoint;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
 /** Samples that providers publish with the signature that is right for them. */
 class KnownAnswersTest {
-    private static Judgement judged(String provider, String secret, String body, Instant at, Header... headers) {
+    private static VerificationResult judged(
+            String provider, String secret, String body, Instant at, Header... headers) {
         RawRequest request = new RawRequest(
                 "POST",
                 "https",
@@ -37,9 +38,9 @@ class KnownAnswersTest {
                 "X-Hub-Signature-256", "sha256=757107ea0eb2509fc211221cce984b8a37570b6d7586c22c46f4379c8b043e17");
         String secret = "It's a Secret to Everybody";
         assertThat(judged("github", secret, "Hello, World!", ProviderFixture.NOW, right))
-                .isInstanceOf(Judgement.Genuine.class);
+                .isInstanceOf(VerificationResult.Genuine.class);
         assertThat(judged("github", secret, "Hello, World?", ProviderFixture.NOW, right))
-                .isInstanceOf(Judgement.Refused.class);
+                .isInstanceOf(VerificationResult.Refused.class);
     }
 
     /** The specification of Standard Webhooks, and the documentation of Svix, have one example. */
@@ -54,8 +55,8 @@ class KnownAnswersTest {
         Header signature = new Header(prefix + "signature", "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=");
         String secret = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
         assertThat(judged(provider, secret, "{\"test\": 2432232314}", at, id, time, signature))
-                .isInstanceOf(Judgement.Genuine.class);
+                .isInstanceOf(VerificationResult.Genuine.class);
         assertThat(judged(provider, secret, "{\"test\": 2432232315}", at, id, time, signature))
-                .isInstanceOf(Judgement.Refused.class);
+                .isInstanceOf(VerificationResult.Refused.class);
     }
 }

@@ -14,9 +14,9 @@ import tallygate.callback.provider.Binding;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.Credentials;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEndpoint;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
@@ -54,29 +54,29 @@ record ProviderFixture(BoundProvider provider) {
         return withBody(signed, signed.body().clone());
     }
 
-    Judgement judge(RawRequest request) {
+    VerificationResult judge(RawRequest request) {
         return provider.judge(request, Optional.of(NOW));
     }
 
-    Judgement.Genuine genuine(RawRequest request) {
+    VerificationResult.Genuine genuine(RawRequest request) {
         return genuine(request, NOW);
     }
 
-    Judgement.Genuine genuine(RawRequest request, Instant at) {
-        Judgement judgement = provider.judge(request, Optional.of(at));
-        assertThat(judgement).isInstanceOf(Judgement.Genuine.class);
-        return (Judgement.Genuine) judgement;
+    VerificationResult.Genuine genuine(RawRequest request, Instant at) {
+        VerificationResult judgement = provider.judge(request, Optional.of(at));
+        assertThat(judgement).isInstanceOf(VerificationResult.Genuine.class);
+        return (VerificationResult.Genuine) judgement;
     }
 
     /** Asserts a rejection with an error response. */
-    Judgement.Refused refused(RawRequest request) {
+    VerificationResult.Refused refused(RawRequest request) {
         return refused(request, NOW);
     }
 
-    Judgement.Refused refused(RawRequest request, Instant at) {
-        Judgement judgement = provider.judge(request, Optional.of(at));
-        assertThat(judgement).isInstanceOf(Judgement.Refused.class);
-        Judgement.Refused refused = (Judgement.Refused) judgement;
+    VerificationResult.Refused refused(RawRequest request, Instant at) {
+        VerificationResult judgement = provider.judge(request, Optional.of(at));
+        assertThat(judgement).isInstanceOf(VerificationResult.Refused.class);
+        VerificationResult.Refused refused = (VerificationResult.Refused) judgement;
         assertThat(refused.answer().status()).isGreaterThanOrEqualTo(400);
         return refused;
     }
@@ -84,11 +84,13 @@ record ProviderFixture(BoundProvider provider) {
     /** Asserts that the request is rejected. */
     void refusedOrUnsigned(RawRequest request) {
         switch (provider.judge(request, Optional.of(NOW))) {
-            case Judgement.Refused refused ->
+            case VerificationResult.Refused refused ->
                 assertThat(refused.answer().status()).isGreaterThanOrEqualTo(400);
-            case Judgement.Genuine genuine -> throw new AssertionError("taken as genuine: " + genuine.events());
-            case Judgement.NeedsConfirmation hint -> throw new AssertionError("taken as a hint: " + hint.hintId());
-            case Judgement.Handshake _ -> throw new AssertionError("taken as a handshake");
+            case VerificationResult.Genuine genuine ->
+                throw new AssertionError("taken as genuine: " + genuine.events());
+            case VerificationResult.NeedsConfirmation hint ->
+                throw new AssertionError("taken as a hint: " + hint.hintId());
+            case VerificationResult.Handshake _ -> throw new AssertionError("taken as a handshake");
         }
     }
 

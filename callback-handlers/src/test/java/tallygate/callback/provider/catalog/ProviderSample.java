@@ -10,9 +10,9 @@ import java.util.Objects;
 import java.util.Optional;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.Credentials;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEndpoint;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.RawRequest;
 
 /** An endpoint of a built-in provider, and a callback that it accepts. */
@@ -66,7 +66,7 @@ public record ProviderSample(String name, BoundProvider provider, RawRequest req
         if (BuiltInRecipes.NAMES.contains(name)) {
             return withSignaturePlaceholder(body);
         }
-        return provider.judge(request, NOW) instanceof Judgement.Genuine genuine
+        return provider.judge(request, NOW) instanceof VerificationResult.Genuine genuine
                 ? new String(genuine.events().getFirst().content(), UTF_8)
                 : body;
     }

@@ -15,8 +15,8 @@ import tallygate.callback.provider.CallbackMaker.Spoil;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.Finding;
 import tallygate.callback.provider.Finding.Cause;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEndpoint;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
@@ -34,7 +34,7 @@ class RejectionDiagnosisTest {
     }
 
     private static boolean isRefused(ProviderFixture fixture, RawRequest request) {
-        return fixture.judge(request) instanceof Judgement.Refused;
+        return fixture.judge(request) instanceof VerificationResult.Refused;
     }
 
     @ParameterizedTest
@@ -217,7 +217,7 @@ class RejectionDiagnosisTest {
     @MethodSource("signed")
     void responseDoesNotRevealRejectionReason(SampleEndpoint endpoint) {
         ProviderFixture fixture = ProviderFixture.of(endpoint);
-        Judgement.Refused wrongKey = fixture.refused(
+        VerificationResult.Refused wrongKey = fixture.refused(
                 fixture.maker().forged(ProviderFixture.EVENT, ProviderFixture.URL, ProviderFixture.NOW));
         String answer = new String(wrongKey.answer().body(), StandardCharsets.UTF_8);
         assertThat(answer)

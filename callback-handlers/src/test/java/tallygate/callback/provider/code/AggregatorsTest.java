@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.RsaKeys;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.query.TestCertificate;
 import tallygate.signature.HashAlgorithm;
 import tallygate.signature.Header;
@@ -137,7 +137,7 @@ class AggregatorsTest {
                         .bound()
                         .judge(request, Optional.empty()))
                 .isInstanceOfSatisfying(
-                        Judgement.Refused.class,
+                        VerificationResult.Refused.class,
                         refused -> assertThat(refused.detail()).contains("signtype must be RSA"));
     }
 

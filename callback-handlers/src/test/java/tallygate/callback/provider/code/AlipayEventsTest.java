@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
@@ -52,13 +52,13 @@ class AlipayEventsTest {
     @Test
     @Tag("O-093")
     void respondsInProviderFormat() {
-        Judgement.Genuine genuine = ALIPAY.genuine(ALIPAY.genuineRequest());
+        VerificationResult.Genuine genuine = ALIPAY.genuine(ALIPAY.genuineRequest());
         assertThat(genuine.success().status()).isEqualTo(200);
         assertThat(genuine.success().body()).isEqualTo(new byte[] {'s', 'u', 'c', 'c', 'e', 's', 's'});
         assertThat(ALIPAY.bound().tryAgain().body()).isEqualTo("failure".getBytes(StandardCharsets.US_ASCII));
         assertThat(ALIPAY.bound().judge(form("a=b"), Optional.of(NOW)))
                 .isInstanceOfSatisfying(
-                        Judgement.Refused.class,
+                        VerificationResult.Refused.class,
                         refused -> assertThat(refused.answer().body())
                                 .isEqualTo("failure".getBytes(StandardCharsets.US_ASCII)));
     }

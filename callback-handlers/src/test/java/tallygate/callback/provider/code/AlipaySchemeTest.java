@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.Finding;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.RsaKeys;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.PublicKeyAlgorithm;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
@@ -194,7 +194,7 @@ class AlipaySchemeTest {
     void rejectsEveryKindOfTampering() {
         for (var how : List.of(CallbackMaker.Spoil.BODY, CallbackMaker.Spoil.KEY)) {
             RawRequest spoiled = ALIPAY.maker().spoiled(sample(), URL, NOW, how).orElseThrow();
-            assertThat(ALIPAY.bound().judge(spoiled, Optional.of(NOW))).isInstanceOf(Judgement.Refused.class);
+            assertThat(ALIPAY.bound().judge(spoiled, Optional.of(NOW))).isInstanceOf(VerificationResult.Refused.class);
         }
     }
 }

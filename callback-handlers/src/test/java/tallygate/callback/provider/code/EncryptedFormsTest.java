@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.BlockCipher;
 import tallygate.signature.HashAlgorithm;
 import tallygate.signature.RawRequest;
@@ -111,7 +111,7 @@ class EncryptedFormsTest {
         String data = WireText.BASE64.encode(
                 cipher.encrypt(URLEncoder.encode(inner, StandardCharsets.UTF_8).getBytes(StandardCharsets.US_ASCII)));
         RawRequest request = TestRequests.json(URL, List.of(), "{\"TransCode\":1,\"Data\":\"" + data + "\"}");
-        Judgement.Genuine genuine = ECPAY.genuine(request);
+        VerificationResult.Genuine genuine = ECPAY.genuine(request);
         assertThat(genuine.decrypted()).isEqualTo(inner);
         assertThat(genuine.events().getFirst().effect())
                 .map(PaymentEvent.Effect::key)
@@ -151,7 +151,7 @@ class EncryptedFormsTest {
 
     @Test
     void parsesDecryptedJdPayXml() {
-        Judgement.Genuine genuine = JDPAY.genuine(JDPAY.genuineRequest());
+        VerificationResult.Genuine genuine = JDPAY.genuine(JDPAY.genuineRequest());
         PaymentEvent event = genuine.events().getFirst();
         assertThat(genuine.decrypted()).startsWith("<jdpay>").doesNotContain("<sign>");
         assertThat(event.bizId()).isEqualTo("ORDER-1");

@@ -19,7 +19,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.Credentials.Value;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
@@ -78,7 +78,7 @@ class EveryCodedProviderTest {
                 endpoint.maker().forged(sample(), URL, NOW),
                 withBody(genuine, new byte[0]),
                 TestEndpoint.withHeaders(genuine, List.of()))) {
-            if (provider.judge(request, Optional.of(NOW)) instanceof Judgement.Refused refused) {
+            if (provider.judge(request, Optional.of(NOW)) instanceof VerificationResult.Refused refused) {
                 assertThat(refused.detail()).isNotBlank().hasSizeLessThan(300);
                 assertThat(keys).noneMatch(key -> refused.detail().contains(key));
             }
@@ -110,7 +110,7 @@ class EveryCodedProviderTest {
         RawRequest genuine = endpoint.genuineRequest();
         List<Boolean> all = IntStream.range(0, 64)
                 .parallel()
-                .mapToObj(_ -> provider.judge(genuine, Optional.of(NOW)) instanceof Judgement.Genuine)
+                .mapToObj(_ -> provider.judge(genuine, Optional.of(NOW)) instanceof VerificationResult.Genuine)
                 .toList();
         assertThat(all).doesNotContain(false);
     }

@@ -23,10 +23,10 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.HashAlgorithm;
 import tallygate.signature.Hmac;
 import tallygate.signature.RawRequest;
@@ -51,14 +51,14 @@ class FieldSignaturesTest {
 
     @Test
     void signsBraintreeChallenge() {
-        Judgement judgement =
+        VerificationResult judgement =
                 BRAINTREE.bound().judge(challenge("bt_challenge=20f9f8ed05f77439fe955c977e4c8a53"), Optional.of(NOW));
         byte[] key = HashAlgorithm.SHA1.of("private_1".getBytes(StandardCharsets.UTF_8));
         String proof = WireText.HEX.encode(
                 Hmac.Hash.SHA1.keyed(key).of("20f9f8ed05f77439fe955c977e4c8a53".getBytes(StandardCharsets.UTF_8)));
         assertThat(judgement)
                 .isInstanceOfSatisfying(
-                        Judgement.Handshake.class,
+                        VerificationResult.Handshake.class,
                         handshake -> assertThat(new String(handshake.answer().body(), StandardCharsets.UTF_8))
                                 .isEqualTo("public_1|" + proof));
     }
@@ -105,7 +105,7 @@ class FieldSignaturesTest {
 
     @Test
     void opayoResponseRedirectsBuyer() {
-        Answer answer = OPAYO.genuine(OPAYO.genuineRequest()).success();
+        CallbackResponse answer = OPAYO.genuine(OPAYO.genuineRequest()).success();
         assertThat(new String(answer.body(), StandardCharsets.UTF_8))
                 .isEqualTo("Status=OK\r\nRedirectURL=https://shop.example/thanks\r\nStatusDetail=");
         assertThat(OPAYO.with("vendor", "SHOP").genuine(OPAYO.genuineRequest()).events())
@@ -194,7 +194,7 @@ class FieldSignaturesTest {
     @Test
     void signs2CheckoutResponseWithCurrentTime() {
         RawRequest request = TWO_CHECKOUT.genuineRequest();
-        Answer answer = TWO_CHECKOUT.genuine(request).success();
+        CallbackResponse answer = TWO_CHECKOUT.genuine(request).success();
         String date = "20260601080000";
         String signed = "11" + "7Product" + "14" + date + "14" + date;
         byte[] key = "AABB%TEST&KEY1".getBytes(StandardCharsets.UTF_8);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.RawRequest;
 
 /**
@@ -39,9 +39,9 @@ class FormRoundTripTest {
         fields.put("body", text(dice));
         fields.put("out_trade_no", "ORDER " + dice.nextInt(1_000) + "+%2B&=测");
         RawRequest request = AlipayForms.signed(fields, StandardCharsets.UTF_8);
-        Judgement judgement = AlipayForms.ALIPAY.bound().judge(request, Optional.of(TestEndpoint.NOW));
-        assertThat(judgement).isInstanceOf(Judgement.Genuine.class);
-        PaymentEvent event = ((Judgement.Genuine) judgement).events().getFirst();
+        VerificationResult judgement = AlipayForms.ALIPAY.bound().judge(request, Optional.of(TestEndpoint.NOW));
+        assertThat(judgement).isInstanceOf(VerificationResult.Genuine.class);
+        PaymentEvent event = ((VerificationResult.Genuine) judgement).events().getFirst();
         assertThat(event.bizId()).isEqualTo(fields.get("out_trade_no"));
 
         String body = AlipayForms.text(request);
@@ -56,8 +56,9 @@ class FormRoundTripTest {
             body.replaceFirst("charset=utf-8", "charset=UTF-16"),
             body.replaceFirst("subject=", "subject=%00")
         }) {
-            Judgement of = AlipayForms.ALIPAY.bound().judge(AlipayForms.form(other), Optional.of(TestEndpoint.NOW));
-            if (of instanceof Judgement.Genuine genuine) {
+            VerificationResult of =
+                    AlipayForms.ALIPAY.bound().judge(AlipayForms.form(other), Optional.of(TestEndpoint.NOW));
+            if (of instanceof VerificationResult.Genuine genuine) {
                 PaymentEvent taken = genuine.events().getFirst();
                 assertThat(taken.amount()).as(other).isEqualTo(event.amount());
                 assertThat(taken.bizId()).as(other).isEqualTo(event.bizId());

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.Announcement;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.DetachedJws;
@@ -120,7 +120,7 @@ class HeaderSignaturesTest {
                 body,
                 PayPal.signedText("T", "2026-06-01T08:00:00Z", "WEBHOOK_ID", body.getBytes(StandardCharsets.UTF_8)));
         assertThat(PAYPAL.bound().judge(request, Optional.of(NOW)))
-                .isInstanceOfSatisfying(Judgement.Refused.class, refused -> {
+                .isInstanceOfSatisfying(VerificationResult.Refused.class, refused -> {
                     assertThat(refused.reason()).isEqualTo(Reason.SIGNATURE_MISMATCH);
                     assertThat(refused.detail()).contains("simulator event");
                 });
@@ -258,7 +258,7 @@ class HeaderSignaturesTest {
         RawRequest changed = withBody(TPAY.genuineRequest(), "tr_id=1".getBytes(StandardCharsets.UTF_8));
         assertThat(TPAY.bound().judge(changed, Optional.of(NOW)))
                 .isInstanceOfSatisfying(
-                        Judgement.Refused.class,
+                        VerificationResult.Refused.class,
                         refused -> assertThat(refused.answer().body()).isEmpty());
     }
 }

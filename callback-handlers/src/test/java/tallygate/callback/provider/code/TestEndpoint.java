@@ -16,9 +16,9 @@ import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.Credentials.Value;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.Problem;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
@@ -89,10 +89,10 @@ record TestEndpoint(String provider, Map<String, Value> values) {
         return maker().genuine(sample(), URL, NOW);
     }
 
-    Judgement.Genuine genuine(RawRequest request) {
-        Judgement judgement = bound().judge(request, Optional.of(NOW));
-        assertThat(judgement).isInstanceOf(Judgement.Genuine.class);
-        return (Judgement.Genuine) judgement;
+    VerificationResult.Genuine genuine(RawRequest request) {
+        VerificationResult judgement = bound().judge(request, Optional.of(NOW));
+        assertThat(judgement).isInstanceOf(VerificationResult.Genuine.class);
+        return (VerificationResult.Genuine) judgement;
     }
 
     PaymentEvent event(RawRequest request) {
@@ -106,9 +106,9 @@ record TestEndpoint(String provider, Map<String, Value> values) {
     }
 
     Reason refusal(RawRequest request, Instant at) {
-        Judgement judgement = bound().judge(request, Optional.of(at));
-        assertThat(judgement).isInstanceOf(Judgement.Refused.class);
-        Judgement.Refused refused = (Judgement.Refused) judgement;
+        VerificationResult judgement = bound().judge(request, Optional.of(at));
+        assertThat(judgement).isInstanceOf(VerificationResult.Refused.class);
+        VerificationResult.Refused refused = (VerificationResult.Refused) judgement;
         assertThat(refused.answer().status()).isGreaterThanOrEqualTo(400);
         return refused.reason();
     }

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.RsaKeys;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.signature.HashAlgorithm;
 import tallygate.signature.PublicKeyAlgorithm;
@@ -104,12 +104,12 @@ class UnionPayTest {
     void checksValidityOfCachedCertificate() {
         RawRequest request = signed(fields(OWN));
         var provider = UNIONPAY.bound();
-        assertThat(provider.judge(request, Optional.of(NOW))).isInstanceOf(Judgement.Genuine.class);
+        assertThat(provider.judge(request, Optional.of(NOW))).isInstanceOf(VerificationResult.Genuine.class);
         assertThat(provider.judge(request, Optional.of(TestKeys.TO.plusSeconds(1))))
                 .isInstanceOfSatisfying(
-                        Judgement.Refused.class,
+                        VerificationResult.Refused.class,
                         refused -> assertThat(refused.reason()).isEqualTo(Reason.CERTIFICATE_UNTRUSTED));
-        assertThat(provider.judge(request, Optional.empty())).isInstanceOf(Judgement.Genuine.class);
+        assertThat(provider.judge(request, Optional.empty())).isInstanceOf(VerificationResult.Genuine.class);
     }
 
     @Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
@@ -24,10 +24,10 @@ import tallygate.signature.Reason;
 
 /** Unsigned notifications. */
 class UnsignedProvidersTest {
-    private static Judgement.NeedsConfirmation hint(TestEndpoint endpoint, RawRequest request) {
-        Judgement judgement = endpoint.bound().judge(request, Optional.of(NOW));
-        assertThat(judgement).isInstanceOf(Judgement.NeedsConfirmation.class);
-        return (Judgement.NeedsConfirmation) judgement;
+    private static VerificationResult.NeedsConfirmation hint(TestEndpoint endpoint, RawRequest request) {
+        VerificationResult judgement = endpoint.bound().judge(request, Optional.of(NOW));
+        assertThat(judgement).isInstanceOf(VerificationResult.NeedsConfirmation.class);
+        return (VerificationResult.NeedsConfirmation) judgement;
     }
 
     private static RawRequest form(String body) {
@@ -49,7 +49,7 @@ class UnsignedProvidersTest {
 
     @Test
     void aTransactionOfLinePayKeepsAllItsDigits() {
-        Judgement.NeedsConfirmation hint =
+        VerificationResult.NeedsConfirmation hint =
                 hint(TestEndpoint.of("linepay"), get("transactionId=2026010100698709711&orderId=ORDER-1"));
         assertThat(hint.hintId())
                 .isEqualTo("2026010100698709711:" + hint.claimed().getFirst().bizId());
@@ -61,7 +61,7 @@ class UnsignedProvidersTest {
     void respondsToGmoWithOneDigit() {
         TestEndpoint gmo = TestEndpoint.of("gmo-pg");
         RawRequest request = form("ShopID=s1&AccessID=A1&OrderID=O1&Status=CAPTURE&Amount=1000&Currency=JPN");
-        Judgement.NeedsConfirmation hint = hint(gmo, request);
+        VerificationResult.NeedsConfirmation hint = hint(gmo, request);
         PaymentEvent claimed = hint.claimed().getFirst();
         assertThat(hint.answer().body()).isEqualTo(new byte[] {'0'});
         assertThat(gmo.bound().tryAgain().body()).isEqualTo(new byte[] {'1'});
@@ -87,8 +87,8 @@ class UnsignedProvidersTest {
         TestEndpoint ipn = TestEndpoint.of("paypal-ipn");
         String body = "txn_id=T1&payment_status=%s&mc_gross=19.95&mc_currency=USD&invoice=INV-1&charset=windows-1252"
                 + "&item_name=Caf%%E9&payment_date=20%%3A12%%3A59+Jan+13%%2C+2009+PST&txn_type=web_accept";
-        Judgement.NeedsConfirmation pending = hint(ipn, form(body.formatted("Pending")));
-        Judgement.NeedsConfirmation completed = hint(ipn, form(body.formatted("Completed")));
+        VerificationResult.NeedsConfirmation pending = hint(ipn, form(body.formatted("Pending")));
+        VerificationResult.NeedsConfirmation completed = hint(ipn, form(body.formatted("Completed")));
         PaymentEvent claimed = completed.claimed().getFirst();
         assertThat(completed.hintId())
                 .as("each distinct IPN is validated")
@@ -114,7 +114,7 @@ class UnsignedProvidersTest {
         RawRequest request = toss(
                 "PAYMENT_STATUS_CHANGED",
                 ",\"data\":{\"paymentKey\":\"P1\",\"orderId\":\"O1\",\"status\":\"DONE\",\"totalAmount\":15000}");
-        Judgement.NeedsConfirmation hint = hint(TOSS, request);
+        VerificationResult.NeedsConfirmation hint = hint(TOSS, request);
         PaymentEvent claimed = hint.claimed().getFirst();
         assertThat(hint.hintId()).isEqualTo("P1");
         assertThat(claimed.eventId()).isEqualTo("P1:DONE");

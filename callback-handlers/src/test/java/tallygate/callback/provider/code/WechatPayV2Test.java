@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.HashAlgorithm;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
@@ -152,7 +152,7 @@ class WechatPayV2Test {
 
     @Test
     void decryptsRefundWithDerivedKey() {
-        Judgement.Genuine genuine = WECHAT_V2.genuine(WECHAT_V2.maker().genuine(sample("refund"), URL, NOW));
+        VerificationResult.Genuine genuine = WECHAT_V2.genuine(WECHAT_V2.maker().genuine(sample("refund"), URL, NOW));
         PaymentEvent event = genuine.events().getFirst();
         assertThat(genuine.decrypted()).startsWith("<root>").contains("<refund_id>");
         assertThat(event.eventType()).isEqualTo("refund");
@@ -207,7 +207,7 @@ class WechatPayV2Test {
     @Test
     @Tag("O-095")
     void respondsWithSingleLineXml() {
-        Judgement.Genuine genuine = WECHAT_V2.genuine(WECHAT_V2.genuineRequest());
+        VerificationResult.Genuine genuine = WECHAT_V2.genuine(WECHAT_V2.genuineRequest());
         assertThat(genuine.success().contentType()).isEqualTo("text/xml");
         assertThat(new String(genuine.success().body(), StandardCharsets.UTF_8))
                 .isEqualTo("<xml><return_code><![CDATA[SUCCESS]]></return_code>"

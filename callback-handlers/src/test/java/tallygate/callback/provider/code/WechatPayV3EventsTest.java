@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.Credentials.Value;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.signature.RawRequest;
@@ -68,7 +68,7 @@ class WechatPayV3EventsTest {
     @Tag("O-092")
     @MethodSource("tallygate.callback.provider.code.WechatPayV3Endpoints#all")
     void respondsInProviderFormat(TestEndpoint endpoint) {
-        Judgement.Genuine genuine = endpoint.genuine(endpoint.genuineRequest());
+        VerificationResult.Genuine genuine = endpoint.genuine(endpoint.genuineRequest());
         assertThat(genuine.success().status()).isEqualTo(200);
         assertThat(genuine.success().contentType()).isEqualTo("application/json");
         assertThat(new String(genuine.success().body(), StandardCharsets.UTF_8))

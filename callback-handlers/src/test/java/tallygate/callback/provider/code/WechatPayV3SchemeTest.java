@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.provider.Finding;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.WechatSigning;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
@@ -45,8 +45,8 @@ class WechatPayV3SchemeTest {
         RawRequest genuine = endpoint.genuineRequest();
         RawRequest probe =
                 withHeader(genuine, prefix(endpoint) + "Signature", "WECHATPAY/SIGNTEST/AbCdEfGh0123456789+/");
-        Judgement judgement = endpoint.bound().judge(probe, Optional.of(NOW));
-        assertThat(judgement).isInstanceOfSatisfying(Judgement.Refused.class, refused -> {
+        VerificationResult judgement = endpoint.bound().judge(probe, Optional.of(NOW));
+        assertThat(judgement).isInstanceOfSatisfying(VerificationResult.Refused.class, refused -> {
             assertThat(refused.reason()).isEqualTo(Reason.PROBE);
             assertThat(refused.answer().status()).isEqualTo(401);
             assertThat(refused.answer().contentType()).isEqualTo("application/json");
@@ -62,7 +62,7 @@ class WechatPayV3SchemeTest {
         RawRequest request = WECHAT.genuineRequest();
         Instant at = NOW.plusSeconds(age);
         if (isTaken) {
-            assertThat(WECHAT.bound().judge(request, Optional.of(at))).isInstanceOf(Judgement.Genuine.class);
+            assertThat(WECHAT.bound().judge(request, Optional.of(at))).isInstanceOf(VerificationResult.Genuine.class);
         } else {
             assertThat(WECHAT.refusal(request, at))
                     .isEqualTo(age > 0 ? Reason.TIMESTAMP_EXPIRED : Reason.TIMESTAMP_IN_FUTURE);
@@ -72,7 +72,7 @@ class WechatPayV3SchemeTest {
     @Test
     void skipsReplayWindowWithoutArrivalTime() {
         RawRequest old = WECHAT.maker().genuine(sample(), URL, NOW.minusSeconds(1_000_000));
-        assertThat(WECHAT.bound().judge(old, Optional.empty())).isInstanceOf(Judgement.Genuine.class);
+        assertThat(WECHAT.bound().judge(old, Optional.empty())).isInstanceOf(VerificationResult.Genuine.class);
     }
 
     @Test
@@ -108,7 +108,7 @@ class WechatPayV3SchemeTest {
         RawRequest swapped =
                 withHeader(withHeader(genuine, "Wechatpay-Signature", KEY_ID), "Wechatpay-Serial", signature);
         assertThat(WECHAT.bound().judge(swapped, Optional.of(NOW)))
-                .isInstanceOfSatisfying(Judgement.Refused.class, refused -> {
+                .isInstanceOfSatisfying(VerificationResult.Refused.class, refused -> {
                     assertThat(refused.reason()).isEqualTo(Reason.KEY_UNKNOWN);
                     assertThat(refused.detail()).hasSizeLessThan(100);
                 });

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.HashAlgorithm;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
@@ -25,8 +25,11 @@ class WechatVirtualTest {
 
     @Test
     void answersOnlyASignedHandshake() {
-        Judgement result = WECHAT_VIRTUAL.bound().judge(request("GET", "signature", "12pamtest", ""), Optional.empty());
-        assertThat(((Judgement.Handshake) result).answer().body()).asString().isEqualTo("77");
+        VerificationResult result =
+                WECHAT_VIRTUAL.bound().judge(request("GET", "signature", "12pamtest", ""), Optional.empty());
+        assertThat(((VerificationResult.Handshake) result).answer().body())
+                .asString()
+                .isEqualTo("77");
         assertThat(WECHAT_VIRTUAL.refusal(request("GET", "signature", "12other", "")))
                 .isEqualTo(Reason.SIGNATURE_MISMATCH);
     }

@@ -12,10 +12,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.StateQuery.Found;
 import tallygate.callback.provider.StateQuery.Subject;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.query.ApiSimulator.Reply;
 import tallygate.signature.HashAlgorithm;
 import tallygate.signature.Header;
@@ -51,8 +51,9 @@ class CompletedWebhooksTest {
     }
 
     private static Found confirm(BoundProvider provider, RawRequest request) throws InterruptedException {
-        List<PaymentEvent> claimed =
-                ((Judgement.NeedsConfirmation) provider.judge(request, Optional.of(ApiSimulator.NOW))).claimed();
+        List<PaymentEvent> claimed = ((VerificationResult.NeedsConfirmation)
+                        provider.judge(request, Optional.of(ApiSimulator.NOW)))
+                .claimed();
         return provider.stateQuery()
                 .orElseThrow()
                 .ask(
@@ -192,7 +193,7 @@ class CompletedWebhooksTest {
         assertThat(api.questions().getFirst().body())
                 .endsWith("&hash=" + HashAlgorithm.SHA512.hex(utf8("K|check_action_status_txnid|117|salt")));
         assertThat(provider.judge(post(PAYU_REFUND.replace("\"K\"", "\"other\"")), Optional.empty()))
-                .isInstanceOf(Judgement.Refused.class);
+                .isInstanceOf(VerificationResult.Refused.class);
     }
 
     @Test

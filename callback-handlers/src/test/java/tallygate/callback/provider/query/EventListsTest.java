@@ -30,7 +30,7 @@ import tallygate.callback.provider.EventList.Page;
 import tallygate.callback.provider.EventList.Span;
 import tallygate.callback.provider.Problem;
 import tallygate.callback.provider.StateQuery.Found;
-import tallygate.callback.provider.StateQuery.Standing;
+import tallygate.callback.provider.StateQuery.PaymentStatus;
 import tallygate.callback.provider.StateQuery.Subject;
 import tallygate.callback.provider.Webhooks;
 import tallygate.callback.provider.query.ApiSimulator.Reply;
@@ -181,7 +181,7 @@ class EventListsTest {
                 "/v1/refunds/re_1",
                 "{\"id\":\"re_1\",\"status\":\"succeeded\",\"amount\":99,\"currency\":\"usd\"}"));
         Found.Known payment = (Found.Known) state(stripe(), "pi_1");
-        assertThat(payment.standing()).isEqualTo(Standing.PAID_THEN_REFUNDED);
+        assertThat(payment.standing()).isEqualTo(PaymentStatus.PAID_THEN_REFUNDED);
         assertThat(payment.events().getFirst().effect()).contains(new PaymentEvent.Effect("paid", "pi_1"));
         assertThat(((Found.Known) state(stripe(), "re_1")).events().getFirst().effect())
                 .contains(new PaymentEvent.Effect("refunded", "re_1"));
@@ -254,7 +254,7 @@ class EventListsTest {
         });
         BoundProvider paypal = paypal();
         Found.Known capture = (Found.Known) state(paypal, "cap_1");
-        assertThat(capture.standing()).isEqualTo(Standing.PAID_THEN_REFUNDED);
+        assertThat(capture.standing()).isEqualTo(PaymentStatus.PAID_THEN_REFUNDED);
         assertThat(capture.events().getFirst().amountMinor()).hasValue(1000);
         assertThat(((Found.Known) state(paypal, "ref_1")).events().getFirst().effect())
                 .contains(new PaymentEvent.Effect("refunded", "ref_1"));

@@ -21,10 +21,10 @@ import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CertificateSource;
 import tallygate.callback.provider.EventList;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.RsaKeys;
 import tallygate.callback.provider.StateQuery.Found;
 import tallygate.callback.provider.StateQuery.Subject;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.query.ApiSimulator.Reply;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
@@ -92,7 +92,7 @@ class GooglePlayTest {
         return new RawRequest("POST", "https", "h", "/callbacks/shop", List.of(header), body.getBytes(UTF_8), "");
     }
 
-    private Judgement judge(RawRequest request) {
+    private VerificationResult judge(RawRequest request) {
         return provider.judge(request, Optional.of(ApiSimulator.NOW));
     }
 
@@ -105,7 +105,7 @@ class GooglePlayTest {
 
     private Found confirm(String member) throws Exception {
         RawRequest request = push(CLAIMS, "com.example.app", member);
-        var hint = (Judgement.NeedsConfirmation) judge(request);
+        var hint = (VerificationResult.NeedsConfirmation) judge(request);
         return provider.stateQuery()
                 .orElseThrow()
                 .ask(new Subject("", "", request, hint.claimed()), ApiSimulator.tools());
@@ -134,16 +134,16 @@ class GooglePlayTest {
     void rejectsGenuineTokensOfOtherSenders(String claim, String replacement, Reason reason) throws Exception {
         assertThat(judge(push(CLAIMS.replace(claim, replacement), "com.example.app", PURCHASED)))
                 .isInstanceOfSatisfying(
-                        Judgement.Refused.class,
+                        VerificationResult.Refused.class,
                         refused -> assertThat(refused.reason()).isEqualTo(reason));
     }
 
     @Test
     void rejectsAnotherAppAndOnlyAcknowledgesTheTestNotification() throws Exception {
-        assertThat(judge(push(CLAIMS, "com.example.other", PURCHASED))).isInstanceOf(Judgement.Refused.class);
+        assertThat(judge(push(CLAIMS, "com.example.other", PURCHASED))).isInstanceOf(VerificationResult.Refused.class);
         assertThat(judge(push(CLAIMS, "com.example.app", "\"testNotification\":{\"version\":\"1.0\"}")))
                 .isInstanceOfSatisfying(
-                        Judgement.Genuine.class,
+                        VerificationResult.Genuine.class,
                         genuine -> assertThat(genuine.events()).isEmpty());
     }
 

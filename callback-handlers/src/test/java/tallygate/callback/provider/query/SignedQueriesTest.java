@@ -33,7 +33,7 @@ import tallygate.callback.provider.Credentials.Value;
 import tallygate.callback.provider.RsaKeys;
 import tallygate.callback.provider.StateQuery.Found;
 import tallygate.callback.provider.StateQuery.PaidOrder;
-import tallygate.callback.provider.StateQuery.Standing;
+import tallygate.callback.provider.StateQuery.PaymentStatus;
 import tallygate.callback.provider.StateQuery.Subject;
 import tallygate.callback.provider.StatementSource;
 import tallygate.callback.provider.query.ApiSimulator.Reply;
@@ -130,7 +130,7 @@ class SignedQueriesTest {
         "USERPAYING, IN_PROGRESS",
         "PAYERROR, ENDED_UNPAID"
     })
-    void queriesWechatOrderStatus(String state, Standing standing) throws InterruptedException {
+    void queriesWechatOrderStatus(String state, PaymentStatus standing) throws InterruptedException {
         api.answering(_ -> signedByWechat(200, order(state)));
         Found.Known known = (Found.Known) askWechat();
         assertThat(known.standing()).isEqualTo(standing);
@@ -273,15 +273,15 @@ class SignedQueriesTest {
     void queriesAlipayTradeStatus() throws InterruptedException {
         String paidAt = ",\"send_pay_date\":\"2026-11-30 10:00:00\"";
         Found.Known paid = (Found.Known) askAlipay(trade("TRADE_SUCCESS", paidAt));
-        assertThat(paid.standing()).isEqualTo(Standing.PAID);
+        assertThat(paid.standing()).isEqualTo(PaymentStatus.PAID);
         assertThat(paid.events().getFirst().amountMinor()).hasValue(8888);
         assertThat(paid.events().getFirst().effect()).contains(new PaymentEvent.Effect("paid", "2026T1"));
         assertThat(((Found.Known) askAlipay(trade("TRADE_CLOSED", paidAt))).standing())
-                .isEqualTo(Standing.PAID_THEN_REFUNDED);
+                .isEqualTo(PaymentStatus.PAID_THEN_REFUNDED);
         assertThat(((Found.Known) askAlipay(trade("TRADE_CLOSED", ""))).standing())
-                .isEqualTo(Standing.ENDED_UNPAID);
+                .isEqualTo(PaymentStatus.ENDED_UNPAID);
         assertThat(((Found.Known) askAlipay(trade("WAIT_BUYER_PAY", ""))).standing())
-                .isEqualTo(Standing.OPEN);
+                .isEqualTo(PaymentStatus.OPEN);
         assertThat(askAlipay("{\"code\":\"40004\",\"sub_code\":\"ACQ.TRADE_NOT_EXIST\"}"))
                 .isInstanceOf(Found.NoSuch.class);
         assertThat(askAlipay("{\"code\":\"20000\",\"sub_code\":\"isp.unknow-error\"}"))

@@ -17,11 +17,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.StateQuery.Found;
-import tallygate.callback.provider.StateQuery.Standing;
+import tallygate.callback.provider.StateQuery.PaymentStatus;
 import tallygate.callback.provider.StateQuery.Subject;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.query.ApiSimulator.Reply;
 import tallygate.signature.RawRequest;
 
@@ -41,8 +41,8 @@ class UnsignedQueriesTest {
 
     /** Verifies the notification and queries the provider, as the gateway does. */
     private Found asked(BoundProvider provider, RawRequest notice) throws InterruptedException {
-        Judgement.NeedsConfirmation hint =
-                (Judgement.NeedsConfirmation) provider.judge(notice, Optional.of(ApiSimulator.NOW));
+        VerificationResult.NeedsConfirmation hint =
+                (VerificationResult.NeedsConfirmation) provider.judge(notice, Optional.of(ApiSimulator.NOW));
         PaymentEvent claimed = hint.claimed().getFirst();
         return provider.stateQuery()
                 .orElseThrow()
@@ -87,7 +87,7 @@ class UnsignedQueriesTest {
         "failed, ENDED_UNPAID",
         "paid, PAID"
     })
-    void everyStateOfMollieIsAnEventOfItsOwn(String status, Standing standing) throws InterruptedException {
+    void everyStateOfMollieIsAnEventOfItsOwn(String status, PaymentStatus standing) throws InterruptedException {
         api.knowing(Map.of("/v2/payments/tr_1", mollie(status, "")));
         Found found = asked(mollie(), post("id=tr_1"));
         assertThat(known(found).standing()).isEqualTo(standing);
@@ -125,7 +125,7 @@ class UnsignedQueriesTest {
                             + "\"EUR\"}}],\"chargebacks\":[{\"id\":\"chb_1\",\"amount\":{\"value\":\"9.00\","
                             + "\"currency\":\"EUR\"}}]}")));
         Found found = asked(mollie(), post("id=tr_1"));
-        assertThat(known(found).standing()).isEqualTo(Standing.PAID_THEN_REFUNDED);
+        assertThat(known(found).standing()).isEqualTo(PaymentStatus.PAID_THEN_REFUNDED);
         assertThat(ids(found)).containsExactly("tr_1:paid", "re_1:refunded", "re_2:pending", "chb_1:charged-back");
         assertThat(effects(found)).containsExactly("paid:tr_1", "refunded:re_1", "charged-back:chb_1");
     }
@@ -151,8 +151,8 @@ class UnsignedQueriesTest {
 
     @Test
     void blocksPathInjectionInNotificationId() {
-        Judgement judged = mollie().judge(post("id=tr_1/../../v2/organizations"), Optional.empty());
-        assertThat(judged).isInstanceOf(Judgement.Refused.class);
+        VerificationResult judged = mollie().judge(post("id=tr_1/../../v2/organizations"), Optional.empty());
+        assertThat(judged).isInstanceOf(VerificationResult.Refused.class);
         assertThat(Api.encoded("a/../b?c#d e%2F")).isEqualTo("a%2F..%2Fb%3Fc%23d%20e%252F");
     }
 
@@ -209,7 +209,7 @@ class UnsignedQueriesTest {
 
     @ParameterizedTest
     @CsvSource({"0000, OPEN", "0110, IN_PROGRESS", "0121, ENDED_UNPAID", "0122, ENDED_UNPAID"})
-    void unpaidLinePayRequestHasNoEffect(String code, Standing standing) throws InterruptedException {
+    void unpaidLinePayRequestHasNoEffect(String code, PaymentStatus standing) throws InterruptedException {
         api.answering(_ -> Reply.of("{\"returnCode\":\"" + code + "\"}"));
         BoundProvider line = api.bound("linepay", Map.of("channel-id", "c-1", "channel-secret", "s"));
         Found found = line.stateQuery().orElseThrow().ask(Subject.of("20260001", "o-1"), ApiSimulator.tools());
@@ -344,7 +344,7 @@ class UnsignedQueriesTest {
     @Test
     void queriesRevolutOnlyForSignedWebhooks() throws InterruptedException {
         assertThat(revolut().judge(post(new String(revolutWebhook().body(), StandardCharsets.UTF_8)), Optional.empty()))
-                .isInstanceOf(Judgement.Refused.class);
+                .isInstanceOf(VerificationResult.Refused.class);
         assertThat(revolut().stateQuery().orElseThrow().ask(Subject.of("o2", "A-7"), ApiSimulator.tools()))
                 .isInstanceOf(Found.NotAskable.class);
     }

@@ -1,17 +1,17 @@
 package tallygate.gateway.ingest;
 
 import java.util.List;
-import tallygate.callback.Answer;
-import tallygate.callback.provider.Judgement.Genuine;
-import tallygate.callback.provider.Judgement.NeedsConfirmation;
+import tallygate.callback.CallbackResponse;
+import tallygate.callback.provider.VerificationResult.Genuine;
+import tallygate.callback.provider.VerificationResult.NeedsConfirmation;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.ingest.commit.Receipt;
 
 /** The success response for a provider. It cannot be built without a commit receipt for every event. */
 final class Acknowledgement {
-    private final Answer answer;
+    private final CallbackResponse answer;
 
-    private Acknowledgement(Answer answer) {
+    private Acknowledgement(CallbackResponse answer) {
         this.answer = answer;
     }
 

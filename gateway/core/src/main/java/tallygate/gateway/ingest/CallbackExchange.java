@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.Sentence;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.gateway.http.RequestHandler.Reply;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.ingest.commit.ActiveEndpoint;
@@ -110,7 +110,7 @@ final class CallbackExchange {
         return reply.clientNames();
     }
 
-    Submission acknowledgeOnCommit(Judgement.Genuine genuine) {
+    Submission acknowledgeOnCommit(VerificationResult.Genuine genuine) {
         return new AckOnCommit(genuine);
     }
 
@@ -151,10 +151,10 @@ final class CallbackExchange {
 
     /** Acknowledges the callback once all its events are committed. */
     private final class AckOnCommit extends Submission {
-        private final Judgement.Genuine genuine;
+        private final VerificationResult.Genuine genuine;
         private final long verifiedNanos;
 
-        AckOnCommit(Judgement.Genuine genuine) {
+        AckOnCommit(VerificationResult.Genuine genuine) {
             super(genuine.events().size());
             this.genuine = genuine;
             this.verifiedNanos = metrics.spans().isOn() ? nanos.getAsLong() : 0;

@@ -4,12 +4,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.handler.DeliveryMark;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.signature.Header;
 
-/** Builds HTTP responses, including those for a provider's {@link Answer}. */
+/** Builds HTTP responses, including those for a provider's {@link CallbackResponse}. */
 final class CallbackResponses {
     static final HttpReply NOT_FOUND = HttpReply.empty(404);
     static final HttpReply NOT_OPEN = HttpReply.empty(503);
@@ -17,7 +17,7 @@ final class CallbackResponses {
 
     private CallbackResponses() {}
 
-    static HttpReply of(Answer answer) {
+    static HttpReply of(CallbackResponse answer) {
         return new HttpReply(answer.status(), List.of(), answer.contentType(), answer.body());
     }
 
@@ -26,7 +26,7 @@ final class CallbackResponses {
         return new HttpReply(200, List.of(), "text/plain", body.getBytes(StandardCharsets.US_ASCII));
     }
 
-    static HttpReply retryLater(Answer answer, int seconds) {
+    static HttpReply retryLater(CallbackResponse answer, int seconds) {
         return new HttpReply(
                 answer.status(),
                 List.of(new Header("Retry-After", Integer.toString(seconds))),

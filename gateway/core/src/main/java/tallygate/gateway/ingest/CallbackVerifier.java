@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tallygate.callback.Answer;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.CallbackResponse;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.gateway.ingest.commit.ShedReason;
 import tallygate.gateway.ingest.endpoint.EndpointMeters.ResponseKind;
 import tallygate.gateway.ingest.rejection.CertificateRequests;
@@ -48,7 +48,7 @@ final class CallbackVerifier {
 
     /** Verifies the signature as of the arrival time. */
     void verify(CallbackExchange exchange) {
-        Judgement judgement;
+        VerificationResult judgement;
         try {
             judgement = exchange.endpoint()
                     .bound()
@@ -58,14 +58,14 @@ final class CallbackVerifier {
             return;
         }
         switch (judgement) {
-            case Judgement.Genuine genuine -> accept(exchange, genuine);
-            case Judgement.Refused refused -> {
+            case VerificationResult.Genuine genuine -> accept(exchange, genuine);
+            case VerificationResult.Refused refused -> {
                 rateLimiter.recordRejected(
                         exchange.endpoint().name(), exchange.request().remoteAddress());
                 reject(exchange, refused);
             }
-            case Judgement.NeedsConfirmation hint -> unsignedNotifications.accept(exchange, hint);
-            case Judgement.Handshake handshake ->
+            case VerificationResult.NeedsConfirmation hint -> unsignedNotifications.accept(exchange, hint);
+            case VerificationResult.Handshake handshake ->
                 exchange.respond(CallbackResponses.of(handshake.answer()), ResponseKind.HANDSHAKE);
         }
     }
@@ -89,10 +89,10 @@ final class CallbackVerifier {
     }
 
     private void rejectSender(CallbackExchange exchange, String detail) {
-        reject(exchange, new Judgement.Refused(Reason.CONFIG, detail, Answer.empty(401)));
+        reject(exchange, new VerificationResult.Refused(Reason.CONFIG, detail, CallbackResponse.empty(401)));
     }
 
-    private void accept(CallbackExchange exchange, Judgement.Genuine genuine) {
+    private void accept(CallbackExchange exchange, VerificationResult.Genuine genuine) {
         rateLimiter.recordVerified(exchange.request().remoteAddress());
         exchange.activeEndpoint().monitor().recordVerified();
         exchange.activeEndpoint()
@@ -110,7 +110,7 @@ final class CallbackVerifier {
                 exchange.acknowledgeOnCommit(genuine));
     }
 
-    private void reject(CallbackExchange exchange, Judgement.Refused refused) {
+    private void reject(CallbackExchange exchange, VerificationResult.Refused refused) {
         if (refused.reason() == Reason.SIGNATURE_MISSING
                 && !exchange.request().method().equals("POST")) {
             // Not a callback: a browser, a link checker, or a proxy that turned a POST into a GET.
@@ -144,7 +144,7 @@ final class CallbackVerifier {
                 refused.reason().code());
     }
 
-    private Rejection rejection(CallbackExchange exchange, Judgement.Refused refused) {
+    private Rejection rejection(CallbackExchange exchange, VerificationResult.Refused refused) {
         return new Rejection(
                 exchange.endpoint().name(),
                 exchange.endpoint().provider(),

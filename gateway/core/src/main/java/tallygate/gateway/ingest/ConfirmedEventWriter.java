@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import tallygate.callback.Delivery;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.gateway.ingest.commit.ActiveEndpoint;
 import tallygate.gateway.ingest.commit.IngestLimits;
 import tallygate.gateway.ingest.commit.IngestMetrics;
@@ -81,7 +81,7 @@ public final class ConfirmedEventWriter {
 
     /** Stores the follow-up of an inquiry and waits for the commit. An inquiry has only one, however often it asks. */
     public WriteResult storeFollowUp(Endpoint endpoint, Delivery inquiry) throws InterruptedException {
-        PaymentEvent event = new EventDraft(InquiryTasks.ID_PREFIX + inquiry.taskId() + ":follow-up")
+        PaymentEvent event = new EventBuilder(InquiryTasks.ID_PREFIX + inquiry.taskId() + ":follow-up")
                 .type(InquiryTasks.FOLLOW_UP_TYPE)
                 .bizType(inquiry.bizType())
                 .order(inquiry.bizId())

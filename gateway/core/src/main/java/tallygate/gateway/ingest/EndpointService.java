@@ -14,8 +14,8 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.Sentence;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CallbackMaker;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.ingest.commit.ActiveEndpoint;
@@ -141,9 +141,10 @@ public final class EndpointService {
             return new Tried.CannotSpoil();
         }
         RawRequest request = testRequest.get();
-        List<PaymentEvent> events = provider.judge(request, Optional.empty()) instanceof Judgement.Genuine genuine
-                ? genuine.events()
-                : List.of();
+        List<PaymentEvent> events =
+                provider.judge(request, Optional.empty()) instanceof VerificationResult.Genuine genuine
+                        ? genuine.events()
+                        : List.of();
         // The prefix can get lost, for example if order-field takes the order from elsewhere.
         if (!events.stream().allMatch(EventRouting::isTrial)) {
             if (!provider.canMarkSamples()) {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.ingest.commit.ActiveEndpoint;
 import tallygate.gateway.ingest.commit.IngestMetrics;
@@ -123,7 +123,7 @@ public final class Reverification {
         if (!activeEndpoint.endpoint().allowed().admits(rejection.request().remoteAddress())) {
             return new ReverificationResult.Refused(Reason.CONFIG, "the address is not in the endpoint's list");
         }
-        Judgement judgement;
+        VerificationResult judgement;
         try {
             judgement =
                     activeEndpoint.endpoint().bound().judge(rejection.request(), Optional.of(rejection.arrivedAt()));
@@ -133,19 +133,20 @@ public final class Reverification {
                     "the provider definition failed with " + e.getClass().getName() + "; please report this bug");
         }
         return switch (judgement) {
-            case Judgement.Genuine genuine -> storeEvents(activeEndpoint, rejection, genuine);
-            case Judgement.Refused refused ->
+            case VerificationResult.Genuine genuine -> storeEvents(activeEndpoint, rejection, genuine);
+            case VerificationResult.Refused refused ->
                 CvvRedactor.isMarked(rejection.request())
                         ? new ReverificationResult.Impossible(VALUES_DROPPED)
                         : new ReverificationResult.Refused(refused.reason(), refused.detail());
-            case Judgement.NeedsConfirmation _ ->
+            case VerificationResult.NeedsConfirmation _ ->
                 new ReverificationResult.Refused(Reason.NEEDS_CONFIRMATION, "the request is unsigned");
-            case Judgement.Handshake _ -> new ReverificationResult.Taken(List.of());
+            case VerificationResult.Handshake _ -> new ReverificationResult.Taken(List.of());
         };
     }
 
     private ReverificationResult storeEvents(
-            ActiveEndpoint activeEndpoint, Rejection rejection, Judgement.Genuine genuine) throws InterruptedException {
+            ActiveEndpoint activeEndpoint, Rejection rejection, VerificationResult.Genuine genuine)
+            throws InterruptedException {
         if (genuine.events().isEmpty()) {
             return new ReverificationResult.Taken(List.of());
         }

@@ -9,7 +9,7 @@ import java.util.List;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.Sentence;
 import tallygate.callback.provider.read.BusinessDigest;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.gateway.ingest.commit.PendingEvent;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.privacy.CvvRedactor;
@@ -68,7 +68,7 @@ record TaskFactory(Endpoint endpoint, Instant at, Duration memory, Sentence hold
 
     /** Redeliveries of a thin event share one inquiry. */
     private static PaymentEvent inquiry(PaymentEvent thin) {
-        return new EventDraft(UnsignedNotifications.PREFIX + thin.eventId())
+        return new EventBuilder(UnsignedNotifications.PREFIX + thin.eventId())
                 .type(ThinEvents.INQUIRY_TYPE)
                 .bizType("hint")
                 .movesNoMoneyIf(true)

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.provider.Judgement.NeedsConfirmation;
+import tallygate.callback.provider.VerificationResult.NeedsConfirmation;
 import tallygate.gateway.ingest.commit.NodeIdentity;
 import tallygate.gateway.ingest.commit.PendingEvent;
 import tallygate.gateway.ingest.commit.Receipt;

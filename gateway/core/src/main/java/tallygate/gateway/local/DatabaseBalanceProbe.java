@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
-import tallygate.callback.Answer;
 import tallygate.callback.handler.BalanceProbe;
 import tallygate.callback.handler.ShopBalance;
 import tallygate.config.DatabaseProbeConfig;

@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
 import java.util.function.LongSupplier;
-import tallygate.callback.Answer;
 import tallygate.callback.saga.Reply;
 import tallygate.config.DatabaseProbeConfig;
 import tallygate.gateway.task.work.OrderQuery;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.gateway.ingest.commit.IntakeRig;
 import tallygate.gateway.ingest.commit.Receipt;
 import tallygate.gateway.ingest.commit.Receipts;
@@ -92,7 +92,7 @@ class AcknowledgementTest {
 
     @Test
     void requiresAReceiptForEveryEvent() {
-        Judgement.Genuine two = genuine("A 1\nB 2");
+        VerificationResult.Genuine two = genuine("A 1\nB 2");
         Receipt receipt = Receipts.fresh(1);
         assertThatThrownBy(() -> Acknowledgement.stored(two, List.of(receipt)))
                 .isInstanceOf(IllegalStateException.class);
@@ -128,7 +128,8 @@ class AcknowledgementTest {
         assertThat(counted.meters.get("tallygate.ack.time").timer().count()).isEqualTo(5);
     }
 
-    private Judgement.Genuine genuine(String text) {
-        return (Judgement.Genuine) provider.judge(IntakeRig.request("POST", "/callbacks/shop", text), Optional.empty());
+    private VerificationResult.Genuine genuine(String text) {
+        return (VerificationResult.Genuine)
+                provider.judge(IntakeRig.request("POST", "/callbacks/shop", text), Optional.empty());
     }
 }

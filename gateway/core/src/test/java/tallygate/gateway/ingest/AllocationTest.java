@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.gateway.ingest.commit.GroupCommitter;
 import tallygate.gateway.ingest.commit.IngestLimits;
 import tallygate.gateway.ingest.commit.NodeIdentity;
@@ -54,8 +54,8 @@ class AllocationTest {
         }
     }
 
-    private static void assertGenuine(Judgement judgement) {
-        if (!(judgement instanceof Judgement.Genuine)) {
+    private static void assertGenuine(VerificationResult judgement) {
+        if (!(judgement instanceof VerificationResult.Genuine)) {
             throw new AssertionError("a callback that was signed right was refused");
         }
     }

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.gateway.ingest.commit.IntakeRig;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
@@ -112,7 +112,7 @@ class LargeBodiesTest {
         }
 
         @Override
-        public Judgement judge(RawRequest request, Optional<Instant> at) {
+        public VerificationResult judge(RawRequest request, Optional<Instant> at) {
             boolean isLarge = request.body().length == LARGE;
             assertThat(Thread.currentThread() == eventLoop)
                     .as("on the event loop")
@@ -124,7 +124,7 @@ class LargeBodiesTest {
         }
 
         @Override
-        public Answer tryAgain() {
+        public CallbackResponse tryAgain() {
             return text.tryAgain();
         }
 

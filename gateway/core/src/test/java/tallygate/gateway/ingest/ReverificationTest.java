@@ -12,9 +12,9 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.ingest.commit.IntakeRig;
 import tallygate.gateway.ingest.commit.NodeIdentity;
@@ -66,14 +66,14 @@ class ReverificationTest {
         TextProvider text = new TextProvider(false);
         BoundProvider fixed = new BoundProvider() {
             @Override
-            public Judgement judge(RawRequest request, Optional<Instant> at) {
+            public VerificationResult judge(RawRequest request, Optional<Instant> at) {
                 verifiedAt.add(at.orElseThrow());
                 String body = new String(request.body(), java.nio.charset.StandardCharsets.UTF_8);
                 return text.judge(IntakeRig.request("POST", request.target(), body.replace("forged ", "")), at);
             }
 
             @Override
-            public Answer tryAgain() {
+            public CallbackResponse tryAgain() {
                 return text.tryAgain();
             }
 

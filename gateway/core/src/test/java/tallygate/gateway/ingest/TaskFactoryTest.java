@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.Sentence;
 import tallygate.gateway.ingest.commit.IntakeRig;
-import tallygate.gateway.payment.EventBuilder;
+import tallygate.gateway.payment.EventFixture;
 
 class TaskFactoryTest {
     private static final Instant NOW = Instant.parse("2026-11-30T10:00:00Z");
@@ -24,7 +24,7 @@ class TaskFactoryTest {
         """)
     void holdsTestWebhooksAndEventsOlderThanTheDedupMemory(String hold, int days, String expected) {
         var factory = new TaskFactory(IntakeRig.endpoint("shop"), NOW, Duration.ofDays(30), Sentence.verbatim(hold));
-        PaymentEvent event = EventBuilder.event("a", "paid:p", 100)
+        PaymentEvent event = EventFixture.event("a", "paid:p", 100)
                 .at(NOW.minus(Duration.ofDays(days)))
                 .build();
         assertThat(factory.rows(List.of(event), IntakeRig.request("POST", "/callbacks/shop", "a 100")))

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
@@ -21,9 +21,9 @@ import tallygate.signature.Reason;
  * {@code overflow}.
  */
 public final class TextProvider implements BoundProvider {
-    static final Answer SUCCESS = Answer.of(200, "text/plain", "stored");
-    static final Answer FAILURE = Answer.of(401, "text/plain", "failure");
-    static final Answer AGAIN = Answer.of(503, "text/plain", "again");
+    static final CallbackResponse SUCCESS = CallbackResponse.of(200, "text/plain", "stored");
+    static final CallbackResponse FAILURE = CallbackResponse.of(401, "text/plain", "failure");
+    static final CallbackResponse AGAIN = CallbackResponse.of(503, "text/plain", "again");
 
     private final boolean isSlow;
 
@@ -32,25 +32,26 @@ public final class TextProvider implements BoundProvider {
     }
 
     @Override
-    public Judgement judge(RawRequest request, Optional<Instant> at) {
+    public VerificationResult judge(RawRequest request, Optional<Instant> at) {
         String text = new String(request.body(), StandardCharsets.UTF_8);
         String[] words = text.split(" ", -1);
         return switch (words[0]) {
-            case "forged" -> new Judgement.Refused(Reason.SIGNATURE_MISMATCH, "no key matches", FAILURE);
-            case "unsigned" -> new Judgement.Refused(Reason.SIGNATURE_MISSING, "no signature", FAILURE);
-            case "probe" -> new Judgement.Refused(Reason.PROBE, "self-test", FAILURE);
+            case "forged" -> new VerificationResult.Refused(Reason.SIGNATURE_MISMATCH, "no key matches", FAILURE);
+            case "unsigned" -> new VerificationResult.Refused(Reason.SIGNATURE_MISSING, "no signature", FAILURE);
+            case "probe" -> new VerificationResult.Refused(Reason.PROBE, "self-test", FAILURE);
             case "hint" ->
-                new Judgement.NeedsConfirmation(words[1], List.of(), Answer.of(200, "text/plain", "hint taken"));
-            case "challenge" -> new Judgement.Handshake(Answer.of(200, "text/plain", words[1]));
-            case "nothing" -> new Judgement.Genuine(List.of(), "", "key-1", SUCCESS);
+                new VerificationResult.NeedsConfirmation(
+                        words[1], List.of(), CallbackResponse.of(200, "text/plain", "hint taken"));
+            case "challenge" -> new VerificationResult.Handshake(CallbackResponse.of(200, "text/plain", words[1]));
+            case "nothing" -> new VerificationResult.Genuine(List.of(), "", "key-1", SUCCESS);
             case "bug" -> throw new IllegalStateException("secret text of the body: " + text);
             case "overflow" -> throw new StackOverflowError();
-            default -> new Judgement.Genuine(events(text), "", "key-1", SUCCESS);
+            default -> new VerificationResult.Genuine(events(text), "", "key-1", SUCCESS);
         };
     }
 
     @Override
-    public Answer tryAgain() {
+    public CallbackResponse tryAgain() {
         return AGAIN;
     }
 

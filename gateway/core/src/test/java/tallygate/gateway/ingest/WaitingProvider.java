@@ -3,9 +3,9 @@ package tallygate.gateway.ingest;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.RawRequest;
 
 /** A slow provider that blocks until released. */
@@ -18,7 +18,7 @@ public final class WaitingProvider implements BoundProvider {
     }
 
     @Override
-    public Judgement judge(RawRequest request, Optional<Instant> at) {
+    public VerificationResult judge(RawRequest request, Optional<Instant> at) {
         try {
             go.await();
         } catch (InterruptedException e) {
@@ -29,7 +29,7 @@ public final class WaitingProvider implements BoundProvider {
     }
 
     @Override
-    public Answer tryAgain() {
+    public CallbackResponse tryAgain() {
         return text.tryAgain();
     }
 

@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import tallygate.callback.handler.ReportedResults;
 import tallygate.callback.handler.ResultTokens;
-import tallygate.callback.handler.ToldResults;
 import tallygate.callback.provider.Binding;
 import tallygate.callback.provider.Problem;
 import tallygate.gateway.admin.web.AdminDispatcher;
@@ -112,7 +112,7 @@ public final class AdminRig implements StoredRows, AutoCloseable {
                 endpoints::configuration,
                 endpoints::bindings,
                 ids::next,
-                new ToldResults(worker.results(), new ResultTokens(stores::resultKey)),
+                new ReportedResults(worker.results(), new ResultTokens(stores::resultKey)),
                 new SagaStarter(stores.sagas(), stores.definitions(), stores.arrivals())::begin,
                 refusing.endpoints(),
                 refusing.keyService(),

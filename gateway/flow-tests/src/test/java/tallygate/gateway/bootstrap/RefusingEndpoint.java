@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.Finding;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.gateway.alert.LoggedAlerts;
 import tallygate.gateway.ingest.CallbackIntake;
 import tallygate.gateway.ingest.EndpointService;
@@ -38,7 +38,7 @@ import tallygate.signature.Reason;
 
 /** An endpoint {@code shop} that rejects everything until its key is fixed, with its operator services. */
 public final class RefusingEndpoint implements BoundProvider, AutoCloseable {
-    private static final Answer NO = Answer.of(401, "text/plain", "failure");
+    private static final CallbackResponse NO = CallbackResponse.of(401, "text/plain", "failure");
 
     private final MySqlStores stores;
     private final KeyService keyService;
@@ -115,10 +115,11 @@ public final class RefusingEndpoint implements BoundProvider, AutoCloseable {
     }
 
     @Override
-    public Judgement judge(RawRequest request, Optional<Instant> at) {
+    public VerificationResult judge(RawRequest request, Optional<Instant> at) {
         return isPutRight
-                ? new Judgement.Genuine(List.of(), "", "key-1", Answer.of(200, "text/plain", "stored"))
-                : new Judgement.Refused(Reason.SIGNATURE_MISMATCH, "no key matches", NO);
+                ? new VerificationResult.Genuine(
+                        List.of(), "", "key-1", CallbackResponse.of(200, "text/plain", "stored"))
+                : new VerificationResult.Refused(Reason.SIGNATURE_MISMATCH, "no key matches", NO);
     }
 
     @Override
@@ -127,8 +128,8 @@ public final class RefusingEndpoint implements BoundProvider, AutoCloseable {
     }
 
     @Override
-    public Answer tryAgain() {
-        return Answer.of(503, "text/plain", "again");
+    public CallbackResponse tryAgain() {
+        return CallbackResponse.of(503, "text/plain", "again");
     }
 
     @Override

@@ -14,10 +14,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.gateway.ingest.commit.GroupCommitter;
 import tallygate.gateway.ingest.commit.IngestLimits;
 import tallygate.gateway.ingest.commit.NodeIdentity;
@@ -58,10 +58,10 @@ public final class IntakeBench {
 
     /** A nearly free verifier that reads the id from the start of the body. */
     private static final class Ready implements BoundProvider {
-        private static final Answer SUCCESS = Answer.empty(200);
+        private static final CallbackResponse SUCCESS = CallbackResponse.empty(200);
 
         @Override
-        public Judgement judge(RawRequest request, Optional<Instant> at) {
+        public VerificationResult judge(RawRequest request, Optional<Instant> at) {
             long number = ByteBuffer.wrap(request.body()).getLong();
             byte[] digest =
                     ByteBuffer.allocate(32).putLong(number).putLong(~number).array();
@@ -79,12 +79,12 @@ public final class IntakeBench {
                     Optional.of(new PaymentEvent.Effect("paid", Long.toHexString(number))),
                     digest,
                     request.body());
-            return new Judgement.Genuine(List.of(event), "", "k1", SUCCESS);
+            return new VerificationResult.Genuine(List.of(event), "", "k1", SUCCESS);
         }
 
         @Override
-        public Answer tryAgain() {
-            return Answer.empty(503);
+        public CallbackResponse tryAgain() {
+            return CallbackResponse.empty(503);
         }
 
         @Override

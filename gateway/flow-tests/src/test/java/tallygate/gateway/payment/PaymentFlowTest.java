@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static tallygate.callback.PaymentFacts.Basis.LATEST_STATE;
 import static tallygate.callback.PaymentFacts.Basis.RUNNING_TOTAL;
 import static tallygate.callback.PaymentFacts.Basis.WHOLE_PAYMENT;
-import static tallygate.gateway.payment.EventBuilder.event;
+import static tallygate.gateway.payment.EventFixture.event;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -110,15 +110,15 @@ class PaymentFlowTest {
     }
 
     private record Scenario(String name, List<PaymentEvent> events, Map<String, Long> net) {
-        static Scenario of(String name, long net, EventBuilder... events) {
-            return new Scenario(name, Stream.of(events).map(EventBuilder::build).toList(), Map.of("A", net));
+        static Scenario of(String name, long net, EventFixture... events) {
+            return new Scenario(name, Stream.of(events).map(EventFixture::build).toList(), Map.of("A", net));
         }
     }
 
     private record Run(String account, String route, Scenario scenario, List<PaymentEvent> arrivals) {}
 
     private static Stream<Scenario> ruleScenarios() {
-        EventBuilder paid = event("paid", "paid:pay_1", 100).order("A");
+        EventFixture paid = event("paid", "paid:pay_1", 100).order("A");
         return Stream.of(
                 Scenario.of(
                         "running totals",

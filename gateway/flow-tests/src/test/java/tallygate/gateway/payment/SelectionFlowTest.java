@@ -2,7 +2,7 @@ package tallygate.gateway.payment;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static tallygate.gateway.payment.EventBuilder.event;
+import static tallygate.gateway.payment.EventFixture.event;
 
 import java.io.IOException;
 import java.nio.file.Path;

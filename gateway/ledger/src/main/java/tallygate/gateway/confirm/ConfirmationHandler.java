@@ -10,16 +10,16 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.Sentence;
 import tallygate.callback.handler.Handler;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.StateQuery.Found;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.gateway.confirm.ConfirmMetrics.Result;
 import tallygate.gateway.ingest.ConfirmedEventWriter;
 import tallygate.gateway.ingest.ConfirmedEventWriter.WriteResult;
@@ -107,18 +107,19 @@ public final class ConfirmationHandler implements Handler {
             return confirm(
                     delivery,
                     endpoint.get(),
-                    new Judgement.NeedsConfirmation(delivery.eventId(), thin, Answer.empty(200)));
+                    new VerificationResult.NeedsConfirmation(delivery.eventId(), thin, CallbackResponse.empty(200)));
         }
         // Skip the timestamp check, since nothing in the request is trusted anyway.
         return switch (endpoint.get().bound().judge(delivery.request(), Optional.empty())) {
-            case Judgement.NeedsConfirmation hint -> confirm(delivery, endpoint.get(), hint);
-            case Judgement.Genuine genuine -> storeEvents(delivery, endpoint.get(), genuine.events());
-            case Judgement.Refused refused ->
+            case VerificationResult.NeedsConfirmation hint -> confirm(delivery, endpoint.get(), hint);
+            case VerificationResult.Genuine genuine -> storeEvents(delivery, endpoint.get(), genuine.events());
+            case VerificationResult.Refused refused ->
                 fail(
                         endpoint.get(),
                         Result.NOT_ASKABLE,
                         Sentence.of("outcome.not-accepted", refused.reason().code()));
-            case Judgement.Handshake _ -> fail(endpoint.get(), Result.NOT_ASKABLE, Sentence.of("outcome.handshake"));
+            case VerificationResult.Handshake _ ->
+                fail(endpoint.get(), Result.NOT_ASKABLE, Sentence.of("outcome.handshake"));
         };
     }
 
@@ -134,7 +135,7 @@ public final class ConfirmationHandler implements Handler {
         return Duration.between(delivery.receivedAt(), client.tools().clock().instant());
     }
 
-    private Outcome confirm(Delivery delivery, Endpoint endpoint, Judgement.NeedsConfirmation hint)
+    private Outcome confirm(Delivery delivery, Endpoint endpoint, VerificationResult.NeedsConfirmation hint)
             throws InterruptedException {
         Optional<StateQuery> query = endpoint.bound().stateQuery();
         if (query.isEmpty()) {
@@ -170,7 +171,7 @@ public final class ConfirmationHandler implements Handler {
     }
 
     /** Whether the provider has signed the notification as a live one. A dashboard's test button may invent an id. */
-    private static boolean mustExist(Delivery delivery, Endpoint endpoint, Judgement.NeedsConfirmation hint) {
+    private static boolean mustExist(Delivery delivery, Endpoint endpoint, VerificationResult.NeedsConfirmation hint) {
         StateQuery query = endpoint.bound().stateQuery().orElseThrow();
         return hint.claimed().stream()
                 .filter(event -> isOfThinEvent(delivery) || query.completes(event))
@@ -182,7 +183,8 @@ public final class ConfirmationHandler implements Handler {
      * account's, which is reported and retried. Otherwise anybody may have sent the id, or the API lags: a follow-up
      * asks again for about an hour.
      */
-    private Outcome unknownId(Delivery delivery, Endpoint endpoint, Judgement.NeedsConfirmation hint, Sentence detail)
+    private Outcome unknownId(
+            Delivery delivery, Endpoint endpoint, VerificationResult.NeedsConfirmation hint, Sentence detail)
             throws InterruptedException {
         if (mustExist(delivery, endpoint, hint)) {
             Sentence why = Sentence.of("outcome.unknown-but-signed", detail);
@@ -198,7 +200,7 @@ public final class ConfirmationHandler implements Handler {
         return new Outcome.Done(detail.english());
     }
 
-    private static StateQuery.Subject subject(RawRequest request, Judgement.NeedsConfirmation hint) {
+    private static StateQuery.Subject subject(RawRequest request, VerificationResult.NeedsConfirmation hint) {
         return new StateQuery.Subject(
                 hint.claimed().stream()
                         .map(PaymentEvent::providerTxnId)
@@ -209,7 +211,8 @@ public final class ConfirmationHandler implements Handler {
                 hint.claimed());
     }
 
-    private Outcome toOutcome(Found found, Delivery delivery, Endpoint endpoint, Judgement.NeedsConfirmation hint)
+    private Outcome toOutcome(
+            Found found, Delivery delivery, Endpoint endpoint, VerificationResult.NeedsConfirmation hint)
             throws InterruptedException {
         return switch (found) {
             case Found.Known(var _, var events)
@@ -290,7 +293,7 @@ public final class ConfirmationHandler implements Handler {
     }
 
     private Outcome misconfigured(
-            Delivery delivery, Endpoint endpoint, Judgement.NeedsConfirmation hint, Sentence why) {
+            Delivery delivery, Endpoint endpoint, VerificationResult.NeedsConfirmation hint, Sentence why) {
         metrics.count(endpoint.name(), Result.NO_ANSWER);
         // What an unsigned notification claims proves nothing.
         boolean mayMoveMoney = !isOfThinEvent(delivery)

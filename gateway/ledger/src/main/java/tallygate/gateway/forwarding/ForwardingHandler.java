@@ -21,8 +21,8 @@ import tallygate.callback.handler.Handler;
 import tallygate.callback.handler.NonBlockingHandler;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.HeldKey;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.Resigner;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.RecoveredRequests;
@@ -198,11 +198,11 @@ public final class ForwardingHandler extends HandlerDecorator implements LeasedH
             return false;
         }
         return switch (provider.judge(request, Optional.empty())) {
-            case Judgement.Genuine genuine ->
+            case VerificationResult.Genuine genuine ->
                 provider.keys().stream().anyMatch(key -> key.id().equals(genuine.keyId()))
                         && !validKeys(provider, clock.instant()).contains(genuine.keyId());
-            case Judgement.Refused _ -> true;
-            case Judgement.NeedsConfirmation _, Judgement.Handshake _ -> false;
+            case VerificationResult.Refused _ -> true;
+            case VerificationResult.NeedsConfirmation _, VerificationResult.Handshake _ -> false;
         };
     }
 

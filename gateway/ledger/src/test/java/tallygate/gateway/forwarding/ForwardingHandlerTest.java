@@ -28,9 +28,9 @@ import tallygate.callback.Sentence;
 import tallygate.callback.provider.Binding;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.Credentials;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.Resigner;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.TaskId;
@@ -68,7 +68,7 @@ class ForwardingHandlerTest {
     }
 
     private static boolean accepts(BoundProvider receiver, RawRequest request, Duration later) {
-        return receiver.judge(request, Optional.of(SENT.plus(later))) instanceof Judgement.Genuine;
+        return receiver.judge(request, Optional.of(SENT.plus(later))) instanceof VerificationResult.Genuine;
     }
 
     private Outcome deliver(BoundProvider provider, RawRequest request, Duration later) throws InterruptedException {

@@ -15,7 +15,7 @@ import tallygate.callback.Sentence;
 import tallygate.callback.provider.Binding;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.Credentials;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.catalog.Providers;
 
 class RefusalWatchTest {
@@ -29,7 +29,7 @@ class RefusalWatchTest {
     private final RefusalWatch watch = new RefusalWatch(
             delivery -> {
                 sent.add(delivery);
-                return shop.judge(delivery.request(), Optional.of(NOW)) instanceof Judgement.Genuine
+                return shop.judge(delivery.request(), Optional.of(NOW)) instanceof VerificationResult.Genuine
                         ? acceptance
                         : refusal;
             },

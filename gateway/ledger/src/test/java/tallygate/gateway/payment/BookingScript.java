@@ -161,7 +161,7 @@ public final class BookingScript {
 
     /** @param arguments the effect, its amount, an order of one capital letter, and options; each may be absent */
     private PaymentEvent event(String id, List<String> arguments) {
-        EventBuilder event = EventBuilder.event(id).ids("p").transaction("p").second(second);
+        EventFixture event = EventFixture.event(id).ids("p").transaction("p").second(second);
         for (String word : arguments) {
             String[] option = word.split("=");
             switch (option[0]) {

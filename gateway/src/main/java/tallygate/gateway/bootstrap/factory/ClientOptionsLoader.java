@@ -51,11 +51,11 @@ public final class ClientOptionsLoader {
             }
             route.select()
                     .ifPresent(text -> checks.put("routes." + name + ".select", () -> SelectExpression.compile(text)));
-            route.care()
+            route.dispatch()
                     .probe()
                     .ifPresent(probe -> checks.put("routes." + name + ".probe", () -> load(probe.client())));
             // Without a URL, it has the database of the route's local handler, which is checked with that.
-            route.care()
+            route.dispatch()
                     .databaseProbe()
                     .filter(probe -> probe.database().url().isPresent())
                     .ifPresent(probe -> checks.put(

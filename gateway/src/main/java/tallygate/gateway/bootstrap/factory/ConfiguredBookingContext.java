@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.config.DatabaseProbeConfig;
 import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
@@ -109,10 +109,10 @@ public final class ConfiguredBookingContext implements BookingContext {
     @Override
     public Optional<Duration> balanceDelay(String route) {
         return Optional.ofNullable(config.get().routes().get(route))
-                .map(RouteConfig::care)
-                .flatMap(care -> care.probe()
+                .map(RouteConfig::dispatch)
+                .flatMap(dispatch -> dispatch.probe()
                         .map(ProbeConfig::after)
-                        .or(() -> care.databaseProbe()
+                        .or(() -> dispatch.databaseProbe()
                                 .filter(DatabaseProbeConfig::asksBalance)
                                 .map(DatabaseProbeConfig::after)));
     }
@@ -139,9 +139,9 @@ public final class ConfiguredBookingContext implements BookingContext {
 
     @Override
     public List<PaymentEvent> read(String endpoint, RawRequest request) {
-        Optional<Judgement> verified =
+        Optional<VerificationResult> verified =
                 providers.apply(endpoint).map(provider -> provider.judge(request, Optional.empty()));
-        return verified.isPresent() && verified.get() instanceof Judgement.Genuine genuine
+        return verified.isPresent() && verified.get() instanceof VerificationResult.Genuine genuine
                 ? genuine.events()
                 : List.of();
     }

@@ -15,9 +15,9 @@ public final class RouteChecks {
         Optional<String> digest = ShopProbes.digest(route);
         if (digest.isPresent()) {
             return Optional.of(RouteCheck.of(
-                    route.name(), digest.get(), route.care().probe().isPresent(), store));
+                    route.name(), digest.get(), route.dispatch().probe().isPresent(), store));
         }
-        return route.care().databaseProbe().isPresent()
+        return route.dispatch().databaseProbe().isPresent()
                 ? Optional.of(new RouteCheck(RouteCheck.Level.YES_OR_NO))
                 : Optional.of(new RouteCheck(RouteCheck.Level.NONE))
                         .filter(_ -> !(route.handler() instanceof SagaHandlerConfig));

@@ -27,19 +27,19 @@ public final class ShopProbes {
 
     /** Is equal for the routes whose probes read the same books. Empty if the route's cannot ask for balances. */
     public static Optional<String> digest(RouteConfig route) {
-        return route.care()
+        return route.dispatch()
                 .probe()
                 .map(probe -> HttpProbe.digestOf(probe.url()))
                 .or(() -> query(route).map(ShopQuery::digest));
     }
 
     public static Optional<DatabaseProbeConfig> query(RouteConfig route) {
-        return route.care().databaseProbe().filter(DatabaseProbeConfig::asksBalance);
+        return route.dispatch().databaseProbe().filter(DatabaseProbeConfig::asksBalance);
     }
 
     /** How many orders its probe is asked about at once. */
     public static int batch(RouteConfig route) {
-        return route.care()
+        return route.dispatch()
                 .probe()
                 .map(ProbeConfig::batch)
                 .or(() -> query(route).map(DatabaseProbeConfig::batch))
@@ -64,7 +64,7 @@ public final class ShopProbes {
      */
     public static Optional<BalanceProbe> open(
             RouteConfig route, HandlerTools tools, UnaryOperator<HandlerDatabaseConfig> withEmbeddedSchema) {
-        return route.care()
+        return route.dispatch()
                 .probe()
                 .<BalanceProbe>map(probe -> WorkRouteFactory.httpProbe(probe, tools))
                 .or(() -> query(route).map(query -> open(route.name(), query, tools.nanos(), withEmbeddedSchema)));

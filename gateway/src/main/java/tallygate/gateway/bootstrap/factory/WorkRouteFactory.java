@@ -12,7 +12,7 @@ import tallygate.callback.handler.HandlerTools;
 import tallygate.callback.handler.Handlers;
 import tallygate.callback.handler.HttpProbe;
 import tallygate.config.Backoff;
-import tallygate.config.CareConfig;
+import tallygate.config.DispatchConfig;
 import tallygate.config.EarlyConfig;
 import tallygate.config.HandlerDatabaseConfig;
 import tallygate.config.OrderConfig;
@@ -75,25 +75,26 @@ public final class WorkRouteFactory {
                                 rules.early(),
                                 Map.of(),
                                 roundingStep(
-                                        scan, rules.scan().orElse(route.care().scan())))));
+                                        scan,
+                                        rules.scan().orElse(route.dispatch().scan())))));
         return new WorkRoute(
                 route.name(),
-                route.care().version().orElseGet(() -> HandlerVersion.of(route.handler())),
+                route.dispatch().version().orElseGet(() -> HandlerVersion.of(route.handler())),
                 handler,
                 policy(
                         route.retry(),
                         route.early(),
                         byBizType,
-                        roundingStep(scan, route.care().scan())),
+                        roundingStep(scan, route.dispatch().scan())),
                 new WorkRoute.Limits(route.concurrency(), route.waiting(), route.runMax(), route.rate()),
-                rules(route.name(), route.care(), tools, withEmbeddedSchema).scannedEvery(scan));
+                rules(route.name(), route.dispatch(), tools, withEmbeddedSchema).scannedEvery(scan));
     }
 
     /** A lane is polled as a whole, at the shortest interval of its business types. */
     private static Duration scan(RouteConfig route) {
         return route.bizTypes().values().stream()
                 .flatMap(type -> type.scan().stream())
-                .reduce(route.care().scan(), (a, b) -> a.compareTo(b) <= 0 ? a : b);
+                .reduce(route.dispatch().scan(), (a, b) -> a.compareTo(b) <= 0 ? a : b);
     }
 
     /** The rounding step for tasks whose scan interval is longer than their lane's. */
@@ -118,19 +119,19 @@ public final class WorkRouteFactory {
 
     private static RouteRules rules(
             String route,
-            CareConfig care,
+            DispatchConfig dispatch,
             HandlerTools tools,
             UnaryOperator<HandlerDatabaseConfig> withEmbeddedSchema) {
         return new RouteRules(
-                care.priority(),
-                care.concurrencyMin(),
-                care.scan(),
-                care.poison(),
-                Optional.of(care.breaker()).filter(breaker -> breaker.calls() > 0),
-                care.order().map(WorkRouteFactory::order),
-                care.probe()
+                dispatch.priority(),
+                dispatch.concurrencyMin(),
+                dispatch.scan(),
+                dispatch.poison(),
+                Optional.of(dispatch.breaker()).filter(breaker -> breaker.calls() > 0),
+                dispatch.order().map(WorkRouteFactory::order),
+                dispatch.probe()
                         .map(probe -> probe(probe, tools))
-                        .or(() -> care.databaseProbe()
+                        .or(() -> dispatch.databaseProbe()
                                 .map(probe -> new ProbeRule(
                                         probe.asksBalance()
                                                 ? ShopProbes.open(route, probe, tools.nanos(), withEmbeddedSchema)

@@ -1,7 +1,7 @@
 package tallygate.gateway.cli.check;
 
 import java.util.List;
-import tallygate.gateway.cli.check.Checkpoint.BilingualText;
+import tallygate.config.key.BilingualText;
 import tallygate.gateway.identity.AccessToken;
 import tallygate.gateway.identity.TokenOwnership;
 import tallygate.gateway.identity.User;
@@ -12,20 +12,20 @@ final class AccessChecks {
 
     /** Advice only, since a script may rely on such a token. */
     static Checkpoint tokens(List<User> users, TokenOwnership ownership) {
-        BilingualText point = BilingualText.of("checklist.tokens.title");
+        BilingualText point = Checkpoint.text("checklist.tokens.title");
         List<BilingualText> found = users.stream()
                 .<BilingualText>mapMulti((user, next) -> {
                     String names = AccessToken.names(
                             ownership.exceeding(user.name(), user.permissions()).all());
                     if (!names.isEmpty()) {
-                        next.accept(BilingualText.of("checklist.tokens.of-user", user.name(), names));
+                        next.accept(Checkpoint.text("checklist.tokens.of-user", user.name(), names));
                     }
                 })
                 .toList();
         return found.isEmpty()
                 ? Checkpoint.evaluated(
-                        "tokens", point, true, BilingualText.of("checklist.tokens.none"), BilingualText.NONE)
+                        "tokens", point, true, Checkpoint.text("checklist.tokens.none"), BilingualText.NONE)
                 : Checkpoint.advised(
-                        "tokens", point, BilingualText.join(found), BilingualText.of("checklist.tokens.advice"));
+                        "tokens", point, BilingualText.join(found), Checkpoint.text("checklist.tokens.advice"));
     }
 }

@@ -2,7 +2,7 @@ package tallygate.gateway.cli.check;
 
 import java.util.Map;
 import java.util.Set;
-import tallygate.gateway.cli.check.Checkpoint.BilingualText;
+import tallygate.config.key.BilingualText;
 
 /** An operator's statement about something the gateway cannot check. It is always labelled as unverified. */
 final class Attestation {
@@ -22,6 +22,6 @@ final class Attestation {
 
     static BilingualText words(Map<String, String> attested, String key) {
         String text = attested.getOrDefault(key, "");
-        return text.isEmpty() ? BilingualText.NONE : BilingualText.of("checklist.attested", text);
+        return text.isEmpty() ? BilingualText.NONE : Checkpoint.text("checklist.attested", text);
     }
 }

@@ -5,9 +5,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import tallygate.config.GatewayConfig;
+import tallygate.config.key.BilingualText;
 import tallygate.config.text.Language;
 import tallygate.gateway.bootstrap.factory.RouteChecks;
-import tallygate.gateway.cli.check.Checkpoint.BilingualText;
 import tallygate.gateway.probe.BalanceStore;
 import tallygate.gateway.probe.RouteCheck;
 
@@ -19,13 +19,13 @@ final class BookedChecks {
 
     /** Advice only, since not every shop stores what it was paid. */
     static Checkpoint routes(GatewayConfig config, BalanceStore store) {
-        BilingualText point = BilingualText.of("checklist.shop-books.title");
+        BilingualText point = Checkpoint.text("checklist.shop-books.title");
         Map<String, RouteCheck> checks = new TreeMap<>();
         config.routes().values().stream()
                 .filter(route -> config.endpoints().stream().anyMatch(endpoint -> endpoint.feeds(route.name())))
                 .forEach(route -> RouteChecks.of(route, store).ifPresent(check -> checks.put(route.name(), check)));
         if (checks.isEmpty()) {
-            return Checkpoint.notApplicable(POINT, point, BilingualText.of("checklist.shop-books.none"));
+            return Checkpoint.notApplicable(POINT, point, Checkpoint.text("checklist.shop-books.none"));
         }
         Function<Language, String> lines = language -> checks.entrySet().stream()
                 .map(check ->
@@ -34,6 +34,6 @@ final class BookedChecks {
         var evidence = new BilingualText(lines.apply(Language.ENGLISH), lines.apply(Language.CHINESE));
         return checks.values().stream().allMatch(check -> check.level() == RouteCheck.Level.BALANCE)
                 ? Checkpoint.evaluated(POINT, point, true, evidence, BilingualText.NONE)
-                : Checkpoint.advised(POINT, point, evidence, BilingualText.of("checklist.shop-books.advice"));
+                : Checkpoint.advised(POINT, point, evidence, Checkpoint.text("checklist.shop-books.advice"));
     }
 }

@@ -18,8 +18,8 @@ import tallygate.config.LocalHandlerConfig;
 import tallygate.config.LogHandlerConfig;
 import tallygate.config.RedisHandlerConfig;
 import tallygate.config.SagaHandlerConfig;
+import tallygate.config.key.BilingualText;
 import tallygate.gateway.audit.AuditChainStore;
-import tallygate.gateway.cli.check.Checkpoint.BilingualText;
 import tallygate.gateway.cli.drill.LastDrill;
 import tallygate.gateway.cli.support.OutputChannels;
 import tallygate.gateway.mysql.check.Evidence;
@@ -64,25 +64,25 @@ final class CallbackChecks {
         boolean isUsed = plan.contains("key=k_due") || evidence.isOk("plan of claim");
         return Checkpoint.evaluated(
                 "scan-index",
-                BilingualText.of("checklist.index.title"),
+                Checkpoint.text("checklist.index.title"),
                 evidence.isOk("indexes of async_task") && isUsed,
                 BilingualText.same("k_due = " + evidence.indexes().getOrDefault("async_task.k_due", "missing")
                         + "; EXPLAIN: " + plan),
-                BilingualText.of("checklist.index.remedy"));
+                Checkpoint.text("checklist.index.remedy"));
     }
 
     private Checkpoint zones() {
         List<String> wanted = List.of("time_zone", "milliseconds", "clock");
         return Checkpoint.evaluated(
                 "time-zones",
-                BilingualText.of("checklist.time.title"),
+                Checkpoint.text("checklist.time.title"),
                 wanted.stream().allMatch(evidence::isOk),
                 BilingualText.same(String.join(
                         "; ",
                         wanted.stream()
                                 .map(what -> what + "=" + evidence.value(what))
                                 .toList())),
-                BilingualText.of("checklist.time.remedy"));
+                Checkpoint.text("checklist.time.remedy"));
     }
 
     private Checkpoint alerting() {
@@ -91,10 +91,10 @@ final class CallbackChecks {
         String delay = config.alerts().delay().toSeconds() + " s";
         return Checkpoint.evaluated(
                 "both-metrics-alert",
-                BilingualText.of("checklist.alerts.title"),
+                Checkpoint.text("checklist.alerts.title"),
                 !channels.isEmpty(),
-                BilingualText.of("checklist.alerts.evidence", percent, delay, channels),
-                BilingualText.of("checklist.alerts.remedy"));
+                Checkpoint.text("checklist.alerts.evidence", percent, delay, channels),
+                Checkpoint.text("checklist.alerts.remedy"));
     }
 
     /** A restore is tried on another server, so only the operator knows of it. */
@@ -102,27 +102,27 @@ final class CallbackChecks {
         String key = "restore-tried";
         return Checkpoint.evaluated(
                 key,
-                BilingualText.of("checklist.restore.title"),
+                Checkpoint.text("checklist.restore.title"),
                 attested.containsKey(key),
-                BilingualText.of("checklist.restore.evidence", Attestation.words(attested, key)),
-                BilingualText.of("checklist.restore.remedy", key));
+                Checkpoint.text("checklist.restore.evidence", Attestation.words(attested, key)),
+                Checkpoint.text("checklist.restore.remedy", key));
     }
 
     /** The drill is optional, but a recent one that found a violation counts. */
     private Checkpoint drilled(Optional<LastDrill> drill) {
         String key = "drill-dated";
-        BilingualText point = BilingualText.of("checklist.drill.title");
+        BilingualText point = Checkpoint.text("checklist.drill.title");
         return drill.filter(last -> last.at().plus(DRILL_AGE_MAX).isAfter(evidence.now()))
                 .filter(last -> last.hasPassedInFull() || last.broken() > 0)
                 .map(last -> Checkpoint.evaluated(
                         key,
                         point,
                         last.hasPassedInFull(),
-                        BilingualText.of(
+                        Checkpoint.text(
                                 "checklist.drill.evidence", last.at(), last.rounds(), last.exercises(), last.broken()),
-                        BilingualText.of("checklist.drill.remedy")))
+                        Checkpoint.text("checklist.drill.remedy")))
                 .orElseGet(() -> Checkpoint.notApplicable(
-                        key, point, BilingualText.of("checklist.drill.missing", config.dataDir())));
+                        key, point, Checkpoint.text("checklist.drill.missing", config.dataDir())));
     }
 
     private Checkpoint approvals(List<String> operators) {
@@ -130,14 +130,14 @@ final class CallbackChecks {
         boolean isRequired = config.server().management().requiresApproval();
         return Checkpoint.evaluated(
                 key,
-                BilingualText.of("checklist.approvals.title"),
+                Checkpoint.text("checklist.approvals.title"),
                 isRequired || operators.size() < 2 || attested.containsKey(key),
-                BilingualText.of(
+                Checkpoint.text(
                         "checklist.approvals.evidence",
                         isRequired ? "required" : "off",
                         operators,
                         Attestation.words(attested, key)),
-                BilingualText.of("checklist.approvals.remedy", key));
+                Checkpoint.text("checklist.approvals.remedy", key));
     }
 
     private Checkpoint audited() {
@@ -146,10 +146,10 @@ final class CallbackChecks {
         chain.firstBreak().map(AuditChainStore.Break::toString).ifPresent(faults::addFirst);
         return Checkpoint.evaluated(
                 "audit",
-                BilingualText.of("checklist.audit.title"),
+                Checkpoint.text("checklist.audit.title"),
                 chain.firstBreak().isEmpty() && audit.unexplained().isEmpty(),
-                BilingualText.of("checklist.audit.evidence", chain.sealed(), chain.unsealed(), faults),
-                BilingualText.of("checklist.audit.remedy"));
+                Checkpoint.text("checklist.audit.evidence", chain.sealed(), chain.unsealed(), faults),
+                Checkpoint.text("checklist.audit.remedy"));
     }
 
     /** Empty for a handler that uses no broker. */
@@ -164,7 +164,7 @@ final class CallbackChecks {
 
     private Checkpoint consumers() {
         String key = "consumer-commits-first";
-        BilingualText point = BilingualText.of("checklist.consumers.title");
+        BilingualText point = Checkpoint.text("checklist.consumers.title");
         List<String> seen = new ArrayList<>();
         List<String> doneAtPublish = new ArrayList<>();
         config.routes()
@@ -175,15 +175,15 @@ final class CallbackChecks {
                     }
                 }));
         if (seen.isEmpty()) {
-            return Checkpoint.notApplicable(key, point, BilingualText.of("checklist.consumers.not-applicable"));
+            return Checkpoint.notApplicable(key, point, Checkpoint.text("checklist.consumers.not-applicable"));
         }
         BilingualText attestation = Attestation.words(attested, key);
         return Checkpoint.evaluated(
                 key,
                 point,
                 doneAtPublish.isEmpty() || attested.containsKey(key),
-                BilingualText.of("checklist.consumers.evidence", String.join("; ", seen), attestation),
-                BilingualText.of("checklist.consumers.remedy", doneAtPublish, key));
+                Checkpoint.text("checklist.consumers.evidence", String.join("; ", seen), attestation),
+                Checkpoint.text("checklist.consumers.remedy", doneAtPublish, key));
     }
 
     /** A RabbitMQ delay queue for rejected messages. */
@@ -207,7 +207,7 @@ final class CallbackChecks {
 
     private Checkpoint bounds() {
         String key = "broker-bounds";
-        BilingualText point = BilingualText.of("checklist.broker.title");
+        BilingualText point = Checkpoint.text("checklist.broker.title");
         List<String> seen = new ArrayList<>();
         List<String> undeclared = new ArrayList<>();
         List<String> tooLong = new ArrayList<>();
@@ -222,14 +222,14 @@ final class CallbackChecks {
             }
         }
         if (seen.isEmpty()) {
-            return Checkpoint.notApplicable(key, point, BilingualText.of("checklist.broker.not-applicable"));
+            return Checkpoint.notApplicable(key, point, Checkpoint.text("checklist.broker.not-applicable"));
         }
         BilingualText attestation = Attestation.words(attested, key);
         return Checkpoint.evaluated(
                 key,
                 point,
                 tooLong.isEmpty() && (undeclared.isEmpty() || attested.containsKey(key)),
-                BilingualText.of("checklist.broker.evidence", String.join("; ", seen), attestation),
-                BilingualText.of("checklist.broker.remedy", undeclared, key));
+                Checkpoint.text("checklist.broker.evidence", String.join("; ", seen), attestation),
+                Checkpoint.text("checklist.broker.remedy", undeclared, key));
     }
 }

@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tallygate.callback.Sentence;
+import tallygate.config.key.BilingualText;
 import tallygate.config.text.Language;
 import tallygate.gateway.audit.AuditChainStore;
 import tallygate.gateway.bootstrap.factory.AlertChannelFactory;
@@ -133,7 +134,7 @@ public final class ChecklistCommand extends BaseCommand implements Callable<Inte
                             + String.join(", ", notApplicable));
         }
         long open = points.stream().filter(Checkpoint::hasFailed).count();
-        var end = Checkpoint.BilingualText.of(
+        var end = Checkpoint.text(
                 open == 0 ? "checklist.passed" : "checklist.failed", open, points.size() - notApplicable.size());
         common.out().println(end.in(language));
     }
@@ -157,7 +158,7 @@ public final class ChecklistCommand extends BaseCommand implements Callable<Inte
         return all;
     }
 
-    private static void put(ObjectNode one, String name, Checkpoint.BilingualText words) {
+    private static void put(ObjectNode one, String name, BilingualText words) {
         one.putObject(name).put("en", words.english()).put("zh", words.chinese());
     }
 }

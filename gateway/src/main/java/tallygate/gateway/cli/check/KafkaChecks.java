@@ -8,9 +8,9 @@ import java.util.stream.Gatherers;
 import tallygate.callback.handler.KafkaAccess;
 import tallygate.config.GatewayConfig;
 import tallygate.config.KafkaHandlerConfig;
+import tallygate.config.key.BilingualText;
 import tallygate.config.text.Language;
 import tallygate.gateway.bootstrap.factory.HandlerFactory;
-import tallygate.gateway.cli.check.Checkpoint.BilingualText;
 
 /** Asks the brokers about the topics and rights of every Kafka route and participant. */
 final class KafkaChecks {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import tallygate.callback.Sentence;
 import tallygate.callback.outbound.Outbound;
 import tallygate.config.GatewayConfig;
+import tallygate.config.key.BilingualText;
 import tallygate.config.text.Language;
 import tallygate.config.value.Secret;
 import tallygate.gateway.alert.Alert;
@@ -17,7 +18,6 @@ import tallygate.gateway.alert.AlertChannel;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertMessage;
 import tallygate.gateway.alert.Heartbeat;
-import tallygate.gateway.cli.check.Checkpoint.BilingualText;
 import tallygate.gateway.publicurl.UrlStatus;
 
 /** The go-live checks of whether a person would hear of a broken proxy, a stopped gateway or a dead alert channel. */
@@ -27,17 +27,17 @@ final class MonitoringChecks {
     /** Only a URL that has passed before can fail the check, since some networks cannot reach themselves. */
     static Checkpoint publicUrls(List<UrlStatus> urls) {
         String key = "public-url";
-        BilingualText point = BilingualText.of("checklist.public-url.title");
+        BilingualText point = Checkpoint.text("checklist.public-url.title");
         if (urls.isEmpty()) {
             return Checkpoint.advised(
                     key,
                     point,
-                    BilingualText.of("checklist.public-url.missing"),
-                    BilingualText.of("checklist.public-url.advice"));
+                    Checkpoint.text("checklist.public-url.missing"),
+                    Checkpoint.text("checklist.public-url.advice"));
         }
         BilingualText evidence =
                 BilingualText.join(urls.stream().map(MonitoringChecks::describe).toList());
-        BilingualText remedy = BilingualText.of("checklist.public-url.remedy");
+        BilingualText remedy = Checkpoint.text("checklist.public-url.remedy");
         boolean isUnreachable = urls.stream().anyMatch(UrlStatus::isUnreachable);
         return isUnreachable || urls.stream().allMatch(UrlStatus::isVerified)
                 ? Checkpoint.evaluated(key, point, !isUnreachable, evidence, remedy)
@@ -47,27 +47,26 @@ final class MonitoringChecks {
     private static BilingualText describe(UrlStatus status) {
         String url = status.url().shown();
         if (status.failures() > 0) {
-            return BilingualText.of(
+            return Checkpoint.text(
                     status.isFailing() ? "checklist.public-url.failing" : "checklist.public-url.not-verified",
                     url,
                     translated(status.error()));
         }
         return status.passedAt()
-                .map(at -> BilingualText.of("checklist.public-url.passed", url, at.truncatedTo(ChronoUnit.SECONDS)))
-                .orElseGet(() -> BilingualText.of("checklist.public-url.unchecked", url));
+                .map(at -> Checkpoint.text("checklist.public-url.passed", url, at.truncatedTo(ChronoUnit.SECONDS)))
+                .orElseGet(() -> Checkpoint.text("checklist.public-url.unchecked", url));
     }
 
     static Checkpoint heartbeat(GatewayConfig config) {
         String key = "heartbeat";
-        BilingualText point = BilingualText.of("checklist.heartbeat.title");
+        BilingualText point = Checkpoint.text("checklist.heartbeat.title");
         return config.alerts().heartbeatUrl().isPresent()
-                ? Checkpoint.evaluated(
-                        key, point, true, BilingualText.of("checklist.heartbeat.set"), BilingualText.NONE)
+                ? Checkpoint.evaluated(key, point, true, Checkpoint.text("checklist.heartbeat.set"), BilingualText.NONE)
                 : Checkpoint.advised(
                         key,
                         point,
-                        BilingualText.of("checklist.heartbeat.missing"),
-                        BilingualText.of("checklist.heartbeat.advice"));
+                        Checkpoint.text("checklist.heartbeat.missing"),
+                        Checkpoint.text("checklist.heartbeat.advice"));
     }
 
     /** Calls the heartbeat, if there is one. */
@@ -77,14 +76,14 @@ final class MonitoringChecks {
         if (url.isEmpty()) {
             return heartbeat(config);
         }
-        BilingualText point = BilingualText.of("checklist.heartbeat.title");
+        BilingualText point = Checkpoint.text("checklist.heartbeat.title");
         if (lacksSecret) {
             return Checkpoint.evaluated(
                     "heartbeat",
                     point,
                     false,
-                    BilingualText.of("checklist.heartbeat.no-secret"),
-                    BilingualText.of("checklist.test-alerts.no-secret-remedy"));
+                    Checkpoint.text("checklist.heartbeat.no-secret"),
+                    Checkpoint.text("checklist.test-alerts.no-secret-remedy"));
         }
         Optional<Sentence> failure =
                 Heartbeat.call(outbound, URI.create(url.get().reveal()));
@@ -92,9 +91,9 @@ final class MonitoringChecks {
                 "heartbeat",
                 point,
                 failure.isEmpty(),
-                failure.map(why -> BilingualText.of("checklist.heartbeat.failed", translated(why)))
-                        .orElseGet(() -> BilingualText.of("checklist.heartbeat.called")),
-                BilingualText.of("checklist.heartbeat.remedy"));
+                failure.map(why -> Checkpoint.text("checklist.heartbeat.failed", translated(why)))
+                        .orElseGet(() -> Checkpoint.text("checklist.heartbeat.called")),
+                Checkpoint.text("checklist.heartbeat.remedy"));
     }
 
     /**
@@ -105,11 +104,11 @@ final class MonitoringChecks {
     static Checkpoint testAlerts(List<AlertChannel> channels, boolean lacksSecrets, Instant now)
             throws InterruptedException {
         String key = "test-alerts";
-        BilingualText point = BilingualText.of("checklist.test-alerts.title");
+        BilingualText point = Checkpoint.text("checklist.test-alerts.title");
         if (channels.isEmpty() || lacksSecrets) {
             String problem = "checklist.test-alerts." + (lacksSecrets ? "no-secret" : "no-channel");
             return Checkpoint.evaluated(
-                    key, point, false, BilingualText.of(problem), BilingualText.of(problem + "-remedy"));
+                    key, point, false, Checkpoint.text(problem), Checkpoint.text(problem + "-remedy"));
         }
         List<BilingualText> results = new ArrayList<>();
         boolean isEachDelivered = true;
@@ -123,9 +122,9 @@ final class MonitoringChecks {
             if (channel.trySend(AlertMessage.of(List.of(test), List.of(), 0, now))
                     instanceof AlertChannel.SendResult.Failed(Sentence why)) {
                 isEachDelivered = false;
-                results.add(BilingualText.of("checklist.test-alerts.failed", channel.name(), translated(why)));
+                results.add(Checkpoint.text("checklist.test-alerts.failed", channel.name(), translated(why)));
             } else {
-                results.add(BilingualText.of("checklist.test-alerts.sent", channel.name()));
+                results.add(Checkpoint.text("checklist.test-alerts.sent", channel.name()));
             }
         }
         return Checkpoint.evaluated(
@@ -133,7 +132,7 @@ final class MonitoringChecks {
                 point,
                 isEachDelivered,
                 BilingualText.join(results),
-                BilingualText.of("checklist.test-alerts.remedy"));
+                Checkpoint.text("checklist.test-alerts.remedy"));
     }
 
     private static BilingualText translated(Sentence error) {

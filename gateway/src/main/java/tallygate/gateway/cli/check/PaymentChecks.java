@@ -15,11 +15,11 @@ import tallygate.callback.Sentence;
 import tallygate.config.Credential;
 import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
+import tallygate.config.key.BilingualText;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.LostWebhooksFactory;
-import tallygate.gateway.cli.check.Checkpoint.BilingualText;
 import tallygate.gateway.privacy.PayloadVault;
 import tallygate.gateway.reconcile.books.Coverage;
 

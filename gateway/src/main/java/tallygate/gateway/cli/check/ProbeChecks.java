@@ -16,9 +16,9 @@ import tallygate.callback.handler.OutcomeProbe.Answer;
 import tallygate.config.DatabaseProbeConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.RouteConfig;
+import tallygate.config.key.BilingualText;
 import tallygate.config.text.Language;
 import tallygate.gateway.bootstrap.factory.DatabaseSource;
-import tallygate.gateway.cli.check.Checkpoint.BilingualText;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.local.DatabaseProbe;
 import tallygate.gateway.local.ShopQuery;
@@ -31,7 +31,7 @@ import tallygate.gateway.task.work.ProbeParameter;
 record ProbeChecks(String route, DatabaseProbeConfig config, Optional<BalanceChecks> balances) {
     /** Empty also for the embedded database of a gateway that has never run. */
     static Optional<ProbeChecks> of(RouteConfig route, GatewayConfig gateway) {
-        return route.care()
+        return route.dispatch()
                 .databaseProbe()
                 .filter(probe -> probe.database().url().isPresent()
                         || DatabaseSource.withEmbeddedSchema(probe.database(), gateway)

@@ -17,12 +17,12 @@ import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.HttpHandlerConfig;
 import tallygate.config.RouteConfig;
+import tallygate.config.key.BilingualText;
 import tallygate.config.text.Language;
 import tallygate.gateway.bootstrap.factory.ClientOptionsLoader;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.ForwardingFactory;
 import tallygate.gateway.bootstrap.factory.HandlerFactory;
-import tallygate.gateway.cli.check.Checkpoint.BilingualText;
 import tallygate.gateway.forwarding.HarmlessWebhook;
 
 /**

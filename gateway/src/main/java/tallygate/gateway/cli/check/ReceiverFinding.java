@@ -1,6 +1,6 @@
 package tallygate.gateway.cli.check;
 
-import tallygate.gateway.cli.check.Checkpoint.BilingualText;
+import tallygate.config.key.BilingualText;
 
 /** One sentence on what a receiver's responses have shown. */
 record ReceiverFinding(Kind kind, BilingualText text) {

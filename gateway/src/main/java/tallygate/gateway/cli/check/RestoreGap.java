@@ -11,7 +11,7 @@ import java.util.function.Function;
 import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.RouteConfig;
-import tallygate.gateway.cli.check.Checkpoint.BilingualText;
+import tallygate.config.key.BilingualText;
 import tallygate.gateway.mysql.check.Restored;
 import tallygate.gateway.task.EffectKeys;
 
@@ -109,12 +109,12 @@ record RestoreGap(
         return switch (method) {
             case EVENT_LIST ->
                 since.isPresent()
-                        ? BilingualText.of(forwardingRoutes.isEmpty() ? "restore.automatic" : "restore.automatic-again")
-                        : BilingualText.of("restore.backfill", account);
-            case EVENT_LIST_TOO_SHORT -> BilingualText.of("restore.list-too-short", account);
-            case STATEMENT -> BilingualText.of("restore.statements", account);
-            case BY_HAND -> BilingualText.of("restore.manual");
-            case OWN_TASKS -> BilingualText.of("restore.own-tasks");
+                        ? Checkpoint.text(forwardingRoutes.isEmpty() ? "restore.automatic" : "restore.automatic-again")
+                        : Checkpoint.text("restore.backfill", account);
+            case EVENT_LIST_TOO_SHORT -> Checkpoint.text("restore.list-too-short", account);
+            case STATEMENT -> Checkpoint.text("restore.statements", account);
+            case BY_HAND -> Checkpoint.text("restore.manual");
+            case OWN_TASKS -> Checkpoint.text("restore.own-tasks");
         };
     }
 }

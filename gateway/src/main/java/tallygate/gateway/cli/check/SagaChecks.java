@@ -14,8 +14,8 @@ import tallygate.config.AlertChannelConfig.Severity;
 import tallygate.config.GatewayConfig;
 import tallygate.config.SagaConfig;
 import tallygate.config.SagaStepConfig;
+import tallygate.config.key.BilingualText;
 import tallygate.config.value.DurationText;
-import tallygate.gateway.cli.check.Checkpoint.BilingualText;
 import tallygate.gateway.cli.support.OutputChannels;
 import tallygate.gateway.mysql.check.Evidence;
 
@@ -35,19 +35,19 @@ final class SagaChecks {
 
     List<Checkpoint> evaluate() {
         return List.of(
-                point("saga-compensation", BilingualText.of("checklist.compensation.title"), this::compensation),
-                point("saga-idempotent", BilingualText.of("checklist.idempotency.title"), this::idempotent),
-                point("saga-persisted", BilingualText.of("checklist.persistence.title"), this::persisted),
-                point("saga-timeouts", BilingualText.of("checklist.timeouts.title"), this::timeouts),
-                point("saga-dead-letter", BilingualText.of("checklist.dead-letters.title"), this::deadLetter),
-                point("saga-intermediate", BilingualText.of("checklist.isolation.title"), this::intermediate));
+                point("saga-compensation", Checkpoint.text("checklist.compensation.title"), this::compensation),
+                point("saga-idempotent", Checkpoint.text("checklist.idempotency.title"), this::idempotent),
+                point("saga-persisted", Checkpoint.text("checklist.persistence.title"), this::persisted),
+                point("saga-timeouts", Checkpoint.text("checklist.timeouts.title"), this::timeouts),
+                point("saga-dead-letter", Checkpoint.text("checklist.dead-letters.title"), this::deadLetter),
+                point("saga-intermediate", Checkpoint.text("checklist.isolation.title"), this::intermediate));
     }
 
     private record Observation(boolean hasPassed, BilingualText evidence, BilingualText remedy) {}
 
     private Checkpoint point(String key, BilingualText point, Supplier<Observation> observation) {
         if (config.sagas().definitions().isEmpty()) {
-            return Checkpoint.notApplicable(key, point, BilingualText.of("checklist.sagas.not-applicable"));
+            return Checkpoint.notApplicable(key, point, Checkpoint.text("checklist.sagas.not-applicable"));
         }
         Observation seen = observation.get();
         return Checkpoint.evaluated(key, point, seen.hasPassed(), seen.evidence(), seen.remedy());
@@ -77,7 +77,7 @@ final class SagaChecks {
         return new Observation(
                 hasPassed,
                 BilingualText.same(String.join("; ", hasPassed ? pairs : shared)),
-                BilingualText.of("checklist.compensation.remedy"));
+                Checkpoint.text("checklist.compensation.remedy"));
     }
 
     /** Ignores parameters when comparing operations. */
@@ -96,13 +96,13 @@ final class SagaChecks {
         boolean areParticipantsGuarded = guards.size() >= participants || attested.containsKey("saga-idempotent");
         return new Observation(
                 hasUniqueIndexes && areParticipantsGuarded,
-                BilingualText.of(
+                Checkpoint.text(
                         "checklist.idempotency.evidence",
                         found(wanted.keySet()),
                         guards,
                         participants,
                         statement("saga-idempotent")),
-                BilingualText.of("checklist.idempotency.remedy"));
+                Checkpoint.text("checklist.idempotency.remedy"));
     }
 
     private Map<String, String> found(Set<String> names) {
@@ -122,7 +122,7 @@ final class SagaChecks {
         return new Observation(
                 hasPassed,
                 BilingualText.same("saga_instance, saga_log: " + String.join("; ", seen)),
-                BilingualText.of("checklist.persistence.remedy"));
+                Checkpoint.text("checklist.persistence.remedy"));
     }
 
     private Observation timeouts() {
@@ -162,7 +162,7 @@ final class SagaChecks {
         return new Observation(
                 faults.isEmpty(),
                 BilingualText.same(String.join("; ", faults.isEmpty() ? measured : faults)),
-                BilingualText.of("checklist.timeouts.remedy"));
+                Checkpoint.text("checklist.timeouts.remedy"));
     }
 
     private static boolean isBackoff(List<Duration> pauses) {
@@ -182,13 +182,13 @@ final class SagaChecks {
         String hours = letters.oldest().toHours() + " h";
         return new Observation(
                 hasPassed,
-                BilingualText.of(
+                Checkpoint.text(
                         "checklist.dead-letters.evidence",
                         channels,
                         config.sagas().reportAt(),
                         letters.open(),
                         hours),
-                BilingualText.of("checklist.dead-letters.remedy"));
+                Checkpoint.text("checklist.dead-letters.remedy"));
     }
 
     private Observation intermediate() {
@@ -197,8 +197,8 @@ final class SagaChecks {
                 .toList();
         return new Observation(
                 unlocked.isEmpty() && attested.containsKey("saga-intermediate"),
-                BilingualText.of("checklist.isolation.evidence", unlocked, statement("saga-intermediate")),
-                BilingualText.of("checklist.isolation.remedy"));
+                Checkpoint.text("checklist.isolation.evidence", unlocked, statement("saga-intermediate")),
+                Checkpoint.text("checklist.isolation.remedy"));
     }
 
     private BilingualText statement(String key) {

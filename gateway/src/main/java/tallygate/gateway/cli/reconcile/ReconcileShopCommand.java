@@ -176,7 +176,7 @@ final class ReconcileShopCommand extends BaseCommand implements Callable<Integer
                 return ShopProbes.open(route, ShopProbes.tools(config), embedded)
                         .orElseThrow();
             }
-            Duration timeout = route.care()
+            Duration timeout = route.dispatch()
                     .databaseProbe()
                     .map(DatabaseProbeConfig::timeout)
                     .orElse(QUERY_TIMEOUT);
@@ -192,7 +192,7 @@ final class ReconcileShopCommand extends BaseCommand implements Callable<Integer
 
     private HandlerDatabaseConfig database(RouteConfig route) throws IOException {
         if (databaseUrl.isEmpty()) {
-            return route.care()
+            return route.dispatch()
                     .databaseProbe()
                     .map(DatabaseProbeConfig::database)
                     .or(route::handlerDatabase)

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.offline.JudgementReport;
 import tallygate.callback.provider.offline.RecordedRequest;
+import tallygate.callback.provider.offline.VerificationReport;
 import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
@@ -73,8 +73,8 @@ final class OfflineVerifier {
     /** The verdict as one line of JSON. */
     String verify(String endpoint, RecordedRequest recorded) {
         return provider(endpoint)
-                .map(provider -> JudgementReport.of(endpoint, provider, recorded.request(), recorded.at()))
-                .orElseGet(() -> JudgementReport.unjudged(endpoint, whyBroken(endpoint)));
+                .map(provider -> VerificationReport.of(endpoint, provider, recorded.request(), recorded.at()))
+                .orElseGet(() -> VerificationReport.unjudged(endpoint, whyBroken(endpoint)));
     }
 
     /** Like {@link #verify}, but also tries a rejected request with the keys of all other endpoints. */
@@ -82,8 +82,8 @@ final class OfflineVerifier {
         Map<String, BoundProvider> others = new LinkedHashMap<>(bindings.bound());
         others.remove(endpoint);
         return provider(endpoint)
-                .map(provider -> JudgementReport.of(endpoint, provider, recorded.request(), recorded.at(), others))
-                .orElseGet(() -> JudgementReport.unjudged(endpoint, whyBroken(endpoint)));
+                .map(provider -> VerificationReport.of(endpoint, provider, recorded.request(), recorded.at(), others))
+                .orElseGet(() -> VerificationReport.unjudged(endpoint, whyBroken(endpoint)));
     }
 
     String whyBroken(String endpoint) {

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.gateway.json.PlainJson;
 
 /** Puts a user's own fields into a sample. Each provider wraps its content differently, so the result is read back. */
@@ -51,7 +51,7 @@ record SampleFields(BoundProvider provider, String url, Instant at, Map<String, 
     /** What a receiver would get as the payload. */
     private Optional<String> content(SampleEvent event) {
         var request = provider.maker().orElseThrow().genuine(event, url, at);
-        return provider.judge(request, Optional.of(at)) instanceof Judgement.Genuine genuine
+        return provider.judge(request, Optional.of(at)) instanceof VerificationResult.Genuine genuine
                 ? genuine.events().stream().findFirst().map(first -> new String(first.content(), UTF_8))
                 : Optional.empty();
     }

@@ -30,8 +30,8 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.EndpointOptions;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.offline.SampleLifecycle;
 import tallygate.config.Credential;
 import tallygate.config.EndpointConfig;
@@ -163,7 +163,7 @@ public final class SignCommand extends BaseCommand implements Callable<Integer> 
 
     /** Refuses an unmarked sample that would count as live money, or that a live endpoint would deliver. */
     private void requireTrial(BoundProvider provider, RawRequest sample) {
-        boolean isTrial = provider.judge(sample, Optional.empty()) instanceof Judgement.Genuine genuine
+        boolean isTrial = provider.judge(sample, Optional.empty()) instanceof VerificationResult.Genuine genuine
                 && genuine.events().stream().allMatch(EventRouting::isTrial);
         if (!isTrial
                 || !lifecycle.isEmpty()
@@ -230,7 +230,7 @@ public final class SignCommand extends BaseCommand implements Callable<Integer> 
 
     /** Reads the webhook back, which also shows whether the provider's format could hold the amounts. */
     private String eventType(BoundProvider provider, RawRequest request, SampleLifecycle.Payment payment, String code) {
-        if (!(provider.judge(request, Optional.empty()) instanceof Judgement.Genuine genuine)
+        if (!(provider.judge(request, Optional.empty()) instanceof VerificationResult.Genuine genuine)
                 || genuine.events().isEmpty()) {
             return "";
         }

@@ -13,8 +13,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tallygate.callback.provider.offline.JudgementReport;
 import tallygate.callback.provider.offline.RecordedRequest;
+import tallygate.callback.provider.offline.VerificationReport;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.ConfigFiles;
@@ -83,7 +83,8 @@ public final class VerifyCommand extends BaseCommand implements Callable<Integer
             return true;
         } catch (UnreadableException e) {
             printError(place, e);
-            out.println(JudgementReport.unjudged(endpoint.orElse(""), "the record cannot be read: " + e.getMessage()));
+            out.println(
+                    VerificationReport.unjudged(endpoint.orElse(""), "the record cannot be read: " + e.getMessage()));
             return false;
         }
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.outbound.HttpCall;
 import tallygate.callback.outbound.HttpTarget;
@@ -16,9 +16,9 @@ import tallygate.callback.provider.Binding;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.Credentials;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.gateway.cli.support.Secrets;
 import tallygate.gateway.cli.support.StripeSigner;
@@ -56,7 +56,7 @@ record TrialProvider(String name, BoundProvider bound, HttpReply success, String
         if (Providers.builtIn().bind(name, name, keys) instanceof Binding.Bound(BoundProvider bound)
                 && bound.maker().isPresent()
                 && bound.judge(sample(bound.maker().get(), 0, "http://127.0.0.1/", now), Optional.empty())
-                        instanceof Judgement.Genuine genuine
+                        instanceof VerificationResult.Genuine genuine
                 && genuine.events().size() == 1
                 && isCompletePayment(genuine.events().getFirst())
                 && !bound.fetchesFullEvent(genuine.events().getFirst())) {
@@ -73,7 +73,7 @@ record TrialProvider(String name, BoundProvider bound, HttpReply success, String
                 && event.hold().isEmpty();
     }
 
-    private static HttpReply reply(Answer answer) {
+    private static HttpReply reply(CallbackResponse answer) {
         return new HttpReply(answer.status(), List.of(), answer.contentType(), answer.body());
     }
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
-import tallygate.callback.outbound.Called;
+import tallygate.callback.outbound.CallResult;
 import tallygate.callback.outbound.ClientOptions;
 import tallygate.callback.outbound.HttpCall;
 import tallygate.callback.outbound.HttpCalls;
@@ -42,7 +42,7 @@ record WarmUpSender(List<Source> sources, RuntimeContext runtime) {
     private static boolean send(Source source, HttpCalls calls, BooleanSupplier isDone) throws InterruptedException {
         while (!isDone.getAsBoolean()) {
             for (HttpCall request : source.next()) {
-                if (!(calls.call(request) instanceof Called.Answered response) || response.status() / 100 != 2) {
+                if (!(calls.call(request) instanceof CallResult.Answered response) || response.status() / 100 != 2) {
                     return false;
                 }
             }

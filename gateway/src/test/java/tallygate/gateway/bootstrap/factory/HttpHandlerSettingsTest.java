@@ -87,7 +87,10 @@ class HttpHandlerSettingsTest {
         HandlerTools tools = new RuntimeContext(
                         Clock.systemUTC(), System::nanoTime, new Random(1), new SimpleMeterRegistry())
                 .withOutbound(ClientOptionsLoader.load(config.outbound()))
-                .tools((_, _, _) -> LateResults.Taken.NOT_OURS, new ResultTokens(() -> new byte[32]), Optional.empty());
+                .tools(
+                        (_, _, _) -> LateResults.Settlement.NOT_OURS,
+                        new ResultTokens(() -> new byte[32]),
+                        Optional.empty());
         try (Handler handler =
                 Handlers.of(HandlerFactory.of(config.routes().get("r").handler()), tools)) {
             return handler.handle(BrokerDeliveries.of(1, 1));

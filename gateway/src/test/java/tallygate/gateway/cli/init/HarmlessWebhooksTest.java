@@ -9,7 +9,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.gateway.forwarding.HarmlessWebhook;
 
@@ -32,10 +32,12 @@ class HarmlessWebhooksTest {
                     Instant now = Instant.now();
                     var webhook = new HarmlessWebhook(name, name, provider, "shop", now);
                     assertThat(provider.judge(webhook.forged().request(), Optional.of(now)))
-                            .isNotInstanceOf(Judgement.Genuine.class);
+                            .isNotInstanceOf(VerificationResult.Genuine.class);
                     webhook.signed()
                             .ifPresent(signed -> assertThat(provider.judge(signed.request(), Optional.of(now)))
-                                    .isInstanceOfAny(Judgement.Genuine.class, Judgement.NeedsConfirmation.class));
+                                    .isInstanceOfAny(
+                                            VerificationResult.Genuine.class,
+                                            VerificationResult.NeedsConfirmation.class));
                 });
     }
 }

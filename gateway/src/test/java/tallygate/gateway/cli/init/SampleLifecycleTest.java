@@ -20,8 +20,8 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.Binding;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.Credentials;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.callback.provider.offline.SampleLifecycle;
 import tallygate.gateway.cli.support.TrialCredentials;
@@ -90,7 +90,8 @@ class SampleLifecycleTest {
                 RawRequest request =
                         provider.maker().orElseThrow().genuine(sample, "https://pay.example/callbacks/" + name, now);
                 assertThat(provider.judge(request, Optional.of(now)))
-                        .isInstanceOfSatisfying(Judgement.Genuine.class, genuine -> events.addAll(genuine.events()));
+                        .isInstanceOfSatisfying(
+                                VerificationResult.Genuine.class, genuine -> events.addAll(genuine.events()));
             }
         }
 

@@ -17,9 +17,9 @@ import tallygate.callback.provider.Binding;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.HeldKey;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.Resigner;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.gateway.cli.support.TrialCredentials;
 import tallygate.signature.RawRequest;
@@ -48,7 +48,7 @@ class TrialResignTest {
                     resigned.add(name);
                     assertThat(bound.judge(again, Optional.of(later)))
                             .as(name)
-                            .isNotInstanceOf(Judgement.Refused.class);
+                            .isNotInstanceOf(VerificationResult.Refused.class);
                     assertThat(bound.resigner().signedTime(again).orElseThrow().at())
                             .as(name)
                             .isBetween(later.minusSeconds(1), later);

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import tallygate.callback.Outcome;
 import tallygate.callback.Sentence;
 import tallygate.callback.ShopReason;
-import tallygate.callback.handler.LateResults.Taken;
-import tallygate.callback.handler.ToldResults;
+import tallygate.callback.handler.LateResults.Settlement;
+import tallygate.callback.handler.ReportedResults;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
@@ -33,14 +33,14 @@ public final class ShopApi {
     private static final int ERROR_MAX = 500;
 
     private final TaskSubmissionService tasks;
-    private final ToldResults results;
+    private final ReportedResults results;
     private final ArrivalStore arrivals;
     private final ShopStore store;
     private final ShopRole shopRole;
 
     public ShopApi(
             TaskSubmissionService tasks,
-            ToldResults results,
+            ReportedResults results,
             ArrivalStore arrivals,
             ShopStore store,
             ShopRole shopRole) {
@@ -177,7 +177,7 @@ public final class ShopApi {
         String word = LetterCase.lower(reported.outcome());
         Optional<ShopStore.Unfinished> task = store.unfinished(id)
                 .filter(found -> !found.isGivenUp() || (found.wasSent() && outcome instanceof Outcome.Done));
-        Taken taken = Taken.NOT_OURS;
+        Settlement taken = Settlement.NOT_OURS;
         if (task.isPresent()) {
             if (hasShopRole(call)) {
                 shopRole.requireMayReport(task.get(), outcome);
@@ -187,22 +187,22 @@ public final class ShopApi {
             }
             taken = results.settle(id, outcome);
         }
-        return taken == Taken.NOT_OURS && call.isRepeat() && store.hasReported(id, call.actor(), word)
+        return taken == Settlement.NOT_OURS && call.isRepeat() && store.hasReported(id, call.actor(), word)
                 ? AdminResponse.none()
                 : toResponse("Task " + id, taken);
     }
 
     private AdminResponse resultByToken(AdminRequest call) {
         return switch (results.take(call.request().body())) {
-            case ToldResults.Told.Known(Taken taken) ->
-                taken == Taken.NOT_OURS && call.isRepeat() ? AdminResponse.none() : toResponse("The task", taken);
-            case ToldResults.Told.Refused() -> throw ProblemException.forbidden("error.result-token");
-            case ToldResults.Told.Unreadable(String why) ->
+            case ReportedResults.Told.Known(Settlement taken) ->
+                taken == Settlement.NOT_OURS && call.isRepeat() ? AdminResponse.none() : toResponse("The task", taken);
+            case ReportedResults.Told.Refused() -> throw ProblemException.forbidden("error.result-token");
+            case ReportedResults.Told.Unreadable(String why) ->
                 throw ProblemException.badRequest("body", "error.invalid-name", why);
         };
     }
 
-    private static AdminResponse toResponse(String task, Taken taken) {
+    private static AdminResponse toResponse(String task, Settlement taken) {
         return switch (taken) {
             case APPLIED -> AdminResponse.none();
             case NOT_OURS -> throw ProblemException.conflict("error.result-too-late", task);

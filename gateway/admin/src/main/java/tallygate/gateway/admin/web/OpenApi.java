@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.callback.handler.EnvelopeJson;
 import tallygate.config.text.Language;
 import tallygate.gateway.identity.Permission;
 import tallygate.signature.LetterCase;
@@ -119,7 +120,7 @@ public final class OpenApi {
                                 "Standard Webhooks: present if the route has a secret")));
         operation.put(
                 "requestBody",
-                Map.of("required", true, "content", content("application/json", schemas.of(Envelope.class))));
+                Map.of("required", true, "content", content("application/json", schemas.of(EnvelopeJson.class))));
         operation.put(
                 "responses",
                 new TreeMap<>(Map.of(

@@ -27,9 +27,16 @@ final class Schemas {
     private static final Map<String, Object> ANY_JSON =
             Map.of("type", List.of("object", "array", "string", "number", "boolean"));
 
-    /** Generated clients depend on schema names, so these keep the prefix under which they were released. */
-    private static final Map<String, String> RELEASED_PREFIXES =
-            Map.of("ApprovalsApi", "DecisionsApi", "DiscrepanciesApi", "DifferencesApi", "SagaAdminStore", "SagaDesk");
+    /** Generated clients depend on schema names, so these classes keep the names that the schemas were released with. */
+    private static final Map<String, String> RELEASED_NAMES = Map.of(
+            "ApprovalsApi",
+            "DecisionsApi",
+            "DiscrepanciesApi",
+            "DifferencesApi",
+            "SagaAdminStore",
+            "SagaDesk",
+            "EnvelopeJson",
+            "Envelope");
 
     private static final ResourceBundle ANNOTATIONS = ResourceBundle.getBundle("tallygate.openapi", Locale.ROOT);
 
@@ -104,7 +111,8 @@ final class Schemas {
     private Map<String, Object> record(Class<?> c) {
         Class<?> outer = c.getEnclosingClass();
         String prefix = outer == null ? "" : outer.getSimpleName();
-        String name = RELEASED_PREFIXES.getOrDefault(prefix, prefix) + c.getSimpleName();
+        String name = RELEASED_NAMES.getOrDefault(prefix, prefix)
+                + RELEASED_NAMES.getOrDefault(c.getSimpleName(), c.getSimpleName());
         if (!named.containsKey(name)) {
             named.put(name, Map.of());
             Map<String, Object> properties = new LinkedHashMap<>();

@@ -2,7 +2,7 @@ package tallygate.gateway.mysql.approval;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static tallygate.gateway.payment.EventBuilder.event;
+import static tallygate.gateway.payment.EventFixture.event;
 
 import java.sql.SQLException;
 import java.time.Instant;

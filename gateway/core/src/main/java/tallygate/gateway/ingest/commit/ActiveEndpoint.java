@@ -1,6 +1,6 @@
 package tallygate.gateway.ingest.commit;
 
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointMeters;
 import tallygate.gateway.ingest.endpoint.RejectionMonitor;
@@ -11,7 +11,8 @@ import tallygate.gateway.ingest.endpoint.RejectionMonitors;
  *
  * @param retryResponse the response that makes this provider retry
  */
-public record ActiveEndpoint(Endpoint endpoint, EndpointMeters meters, RejectionMonitor monitor, Answer retryResponse) {
+public record ActiveEndpoint(
+        Endpoint endpoint, EndpointMeters meters, RejectionMonitor monitor, CallbackResponse retryResponse) {
     public static ActiveEndpoint of(Endpoint endpoint, IngestMetrics metrics, RejectionMonitors monitors) {
         return new ActiveEndpoint(
                 endpoint,

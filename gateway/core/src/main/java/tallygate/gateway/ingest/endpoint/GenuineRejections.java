@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.Resigner;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.gateway.task.intake.MissedWebhook;
 import tallygate.gateway.task.intake.MissedWebhookStore;
 import tallygate.gateway.task.routing.EventRouting;
@@ -92,7 +92,7 @@ final class GenuineRejections {
 
     private static boolean isLive(PaymentEvent event) {
         return event.facts().mode() != PaymentFacts.Mode.TEST
-                && !event.hold().equals(Judgement.Genuine.PROBE)
+                && !event.hold().equals(VerificationResult.Genuine.PROBE)
                 && !EventRouting.isTrial(event);
     }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
@@ -127,7 +127,8 @@ public final class RejectionMonitor {
     }
 
     /** @param nanos the time of {@code at} by the monotonic clock */
-    public void recordRejected(Endpoint target, RawRequest request, Judgement.Refused refused, Instant at, long nanos) {
+    public void recordRejected(
+            Endpoint target, RawRequest request, VerificationResult.Refused refused, Instant at, long nanos) {
         account = target.account();
         genuine.offer(target, request, refused.reason(), at);
         count(

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.HeldKey;
-import tallygate.callback.provider.offline.JudgementReport;
+import tallygate.callback.provider.offline.VerificationReport;
 import tallygate.gateway.ingest.CallbackIntake;
 import tallygate.gateway.ingest.Reverification;
 import tallygate.gateway.ingest.endpoint.Endpoint;
@@ -79,7 +79,7 @@ public final class KeyService {
         String endpoint = kept.rejection().endpoint();
         Map<String, BoundProvider> others = bound();
         return Optional.ofNullable(others.remove(endpoint))
-                .map(provider -> JudgementReport.of(
+                .map(provider -> VerificationReport.of(
                         endpoint,
                         provider,
                         kept.rejection().request(),

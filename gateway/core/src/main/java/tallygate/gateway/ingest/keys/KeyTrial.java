@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.gateway.ingest.UnsignedNotifications;
 import tallygate.gateway.privacy.CvvRedactor;
 import tallygate.gateway.task.RecoveredRequests;
@@ -88,15 +88,15 @@ public final class KeyTrial {
             if (isWebhook(one.request())) {
                 stored++;
                 switch (verify(next, one.request(), row.createdAt())) {
-                    case Judgement.Genuine genuine -> byKey.merge(genuine.keyId(), 1, Integer::sum);
-                    case Judgement.Refused refused -> {
+                    case VerificationResult.Genuine genuine -> byKey.merge(genuine.keyId(), 1, Integer::sum);
+                    case VerificationResult.Refused refused -> {
                         if (CvvRedactor.isMarked(one.request())) {
                             stored--;
                         } else if (lost.size() < LISTED_MAX) {
                             lost.put(row.id().value(), refused.reason().code() + ": " + refused.detail());
                         }
                     }
-                    case Judgement.NeedsConfirmation _, Judgement.Handshake _ -> {}
+                    case VerificationResult.NeedsConfirmation _, VerificationResult.Handshake _ -> {}
                 }
             }
         }
@@ -104,7 +104,7 @@ public final class KeyTrial {
         List<Long> gained = new ArrayList<>();
         for (RejectedRequest request : kept) {
             Optional<Instant> arrival = Optional.of(request.rejection().arrivedAt());
-            boolean isTaken = next.judge(request.rejection().request(), arrival) instanceof Judgement.Genuine;
+            boolean isTaken = next.judge(request.rejection().request(), arrival) instanceof VerificationResult.Genuine;
             if (isTaken && gained.size() < LISTED_MAX) {
                 gained.add(request.id());
             }
@@ -146,9 +146,9 @@ public final class KeyTrial {
      * Verifies as of the arrival time. For a callback recovered later, the timestamp was already checked and is
      * ignored.
      */
-    private static Judgement verify(BoundProvider provider, RawRequest request, Instant storedAt) {
-        Judgement judgement = provider.judge(request, Optional.of(storedAt));
-        boolean isTime = judgement instanceof Judgement.Refused refused
+    private static VerificationResult verify(BoundProvider provider, RawRequest request, Instant storedAt) {
+        VerificationResult judgement = provider.judge(request, Optional.of(storedAt));
+        boolean isTime = judgement instanceof VerificationResult.Refused refused
                 && (refused.reason() == Reason.TIMESTAMP_EXPIRED || refused.reason() == Reason.TIMESTAMP_IN_FUTURE);
         return isTime ? provider.judge(request, Optional.empty()) : judgement;
     }

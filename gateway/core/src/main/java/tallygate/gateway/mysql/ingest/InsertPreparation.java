@@ -8,7 +8,7 @@ import tallygate.callback.Cause;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.Sentence;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.gateway.mysql.encryption.BatchRequests;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.IdColumns;
@@ -98,7 +98,7 @@ final class InsertPreparation {
         return !address.isEmpty()
                 && !address.startsWith(RecoveredRequests.MARK)
                 && !task.event().eventId().startsWith(InquiryTasks.ID_PREFIX)
-                && !task.event().hold().equals(Judgement.Genuine.PROBE);
+                && !task.event().hold().equals(VerificationResult.Genuine.PROBE);
     }
 
     /** Makes an event collide with the row that an earlier version stored for it under another id or effect key. */

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.ingest.RejectedPayments;
 import tallygate.gateway.ingest.endpoint.Endpoint;
@@ -178,7 +178,7 @@ public final class MySqlRejectedPayments implements RejectedPayments {
                     .findFirst();
             isGenuine = claimed.isPresent()
                     && endpoint.bound().judge(rejection.request(), Optional.of(rejection.arrivedAt()))
-                            instanceof Judgement.Genuine;
+                            instanceof VerificationResult.Genuine;
         } catch (RuntimeException | StackOverflowError _) {
             return false; // a stranger's bytes, which no provider sends
         }

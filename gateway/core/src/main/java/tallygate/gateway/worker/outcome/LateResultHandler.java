@@ -69,20 +69,20 @@ public final class LateResultHandler implements LateResults {
     }
 
     @Override
-    public Taken settle(long taskId, OptionalInt epoch, Outcome outcome) {
+    public Settlement settle(long taskId, OptionalInt epoch, Outcome outcome) {
         return settleAll(List.of(new LateResults.Result(taskId, epoch, outcome)))
                 .getFirst();
     }
 
     @Override
-    public List<Taken> settleAll(List<LateResults.Result> reported) {
+    public List<Settlement> settleAll(List<LateResults.Result> reported) {
         List<LateResults.Result> results = reported.stream()
                 .map(one -> new LateResults.Result(
                         one.taskId(),
                         one.deliveryNumber(),
                         one.outcome().mapError(error -> store.encryptReason(new TaskId(one.taskId()), error))))
                 .toList();
-        List<Taken> taken = new ArrayList<>(Collections.nCopies(results.size(), Taken.AGAIN_LATER));
+        List<Settlement> taken = new ArrayList<>(Collections.nCopies(results.size(), Settlement.AGAIN_LATER));
         List<Integer> left = IntStream.range(0, results.size()).boxed().toList();
         try {
             while (!left.isEmpty()) {
@@ -95,10 +95,10 @@ public final class LateResultHandler implements LateResults {
                         later.add(position);
                     }
                 }
-                Map<Long, Taken> byTask = settleBatch(
+                Map<Long, Settlement> byTask = settleBatch(
                         positions.values().stream().map(results::get).toList());
                 positions.forEach(
-                        (task, position) -> taken.set(position, byTask.getOrDefault(task, Taken.AGAIN_LATER)));
+                        (task, position) -> taken.set(position, byTask.getOrDefault(task, Settlement.AGAIN_LATER)));
                 left = later;
             }
         } catch (StoreException e) {
@@ -108,8 +108,8 @@ public final class LateResultHandler implements LateResults {
     }
 
     /** Tries again after a deadlock, or if another node took a task over meanwhile. Leaves out what did not succeed. */
-    private Map<Long, Taken> settleBatch(List<LateResults.Result> batch) {
-        Map<Long, Taken> taken = new HashMap<>();
+    private Map<Long, Settlement> settleBatch(List<LateResults.Result> batch) {
+        Map<Long, Settlement> taken = new HashMap<>();
         for (int round = 0; round < ROUNDS_MAX && taken.size() < batch.size(); round++) {
             List<LateResults.Result> open = without(taken, batch);
             try {
@@ -134,14 +134,14 @@ public final class LateResultHandler implements LateResults {
         return taken;
     }
 
-    private static List<LateResults.Result> without(Map<Long, Taken> taken, List<LateResults.Result> results) {
+    private static List<LateResults.Result> without(Map<Long, Settlement> taken, List<LateResults.Result> results) {
         return results.stream()
                 .filter(result -> !taken.containsKey(result.taskId()))
                 .toList();
     }
 
     /** A success on a route with a probe also schedules that, so it is left to {@link #apply}. */
-    private void completeRunning(List<LateResults.Result> results, Map<Long, Taken> taken) {
+    private void completeRunning(List<LateResults.Result> results, Map<Long, Settlement> taken) {
         Map<String, WorkRoute> withoutProbe = new HashMap<>(routes);
         withoutProbe.values().removeIf(route -> route.rules().probe().isPresent());
         List<Lease> done = results.stream()
@@ -158,7 +158,7 @@ public final class LateResultHandler implements LateResults {
         onCommitted(ends, taken);
     }
 
-    private void apply(List<LateResults.Result> results, Map<Long, Taken> taken) {
+    private void apply(List<LateResults.Result> results, Map<Long, Settlement> taken) {
         if (results.isEmpty()) {
             return;
         }
@@ -179,11 +179,11 @@ public final class LateResultHandler implements LateResults {
                             "task={} route={} late result for a route unknown to this node; requesting redelivery",
                             result.taskId(),
                             route);
-                    taken.put(result.taskId(), Taken.AGAIN_LATER);
+                    taken.put(result.taskId(), Settlement.AGAIN_LATER);
                 }
-                case WorkStore.TakeOverResult.Held() -> taken.put(result.taskId(), Taken.APPLIED);
-                case WorkStore.TakeOverResult.Ended() -> taken.put(result.taskId(), Taken.NOT_OURS);
-                case WorkStore.TakeOverResult.Superseded() -> taken.put(result.taskId(), Taken.SUPERSEDED);
+                case WorkStore.TakeOverResult.Held() -> taken.put(result.taskId(), Settlement.APPLIED);
+                case WorkStore.TakeOverResult.Ended() -> taken.put(result.taskId(), Settlement.NOT_OURS);
+                case WorkStore.TakeOverResult.Superseded() -> taken.put(result.taskId(), Settlement.SUPERSEDED);
             }
         }
         Set<Lease> lost = store.apply(
@@ -192,9 +192,9 @@ public final class LateResultHandler implements LateResults {
         onCommitted(ends, taken);
     }
 
-    private void onCommitted(List<OrderedTaskWaker.Ended> ends, Map<Long, Taken> taken) {
+    private void onCommitted(List<OrderedTaskWaker.Ended> ends, Map<Long, Settlement> taken) {
         for (OrderedTaskWaker.Ended end : ends) {
-            taken.put(end.task().lease().id().value(), Taken.APPLIED);
+            taken.put(end.task().lease().id().value(), Settlement.APPLIED);
             reporter.committed(end.task(), end.transition(), end.task().age());
         }
         orderedWaker.onCommitted(ends);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.catalog.ProviderSample;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
@@ -157,7 +157,7 @@ class RequestCostTest {
     }
 
     private static Optional<Reason> rejection(ProviderSample sample, RawRequest request) {
-        return sample.provider().judge(request, ProviderSample.NOW) instanceof Judgement.Refused refused
+        return sample.provider().judge(request, ProviderSample.NOW) instanceof VerificationResult.Refused refused
                 ? Optional.of(refused.reason())
                 : Optional.empty();
     }

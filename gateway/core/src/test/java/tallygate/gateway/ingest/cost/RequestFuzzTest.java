@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 import tallygate.callback.FuzzTargets;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.catalog.ProviderSample;
 import tallygate.gateway.privacy.CvvRedactor;
 import tallygate.gateway.privacy.Masking;
@@ -52,9 +52,9 @@ class RequestFuzzTest extends FuzzTargets {
     void provider(byte[] input) {
         forEachKeyMode(input, (provider, request) -> {
             switch (provider.judge(request, ProviderSample.NOW)) {
-                case Judgement.Refused refused ->
+                case VerificationResult.Refused refused ->
                     assertThat(refused.answer().status()).isGreaterThanOrEqualTo(400);
-                case Judgement.Genuine genuine -> {
+                case VerificationResult.Genuine genuine -> {
                     assertThat(genuine.events())
                             .noneMatch(event -> CvvRedactor.redacted(event, request)
                                     .eventId()
@@ -62,7 +62,7 @@ class RequestFuzzTest extends FuzzTargets {
                     provider.resigner().signedTime(request);
                     provider.successTest(request);
                 }
-                case Judgement.NeedsConfirmation _, Judgement.Handshake _ -> {}
+                case VerificationResult.NeedsConfirmation _, VerificationResult.Handshake _ -> {}
             }
             assertThat(CvvRedactor.redacted(request).body()).hasSameSizeAs(request.body());
         });

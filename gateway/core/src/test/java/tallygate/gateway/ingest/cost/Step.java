@@ -3,7 +3,7 @@ package tallygate.gateway.ingest.cost;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.catalog.ProviderSample;
 import tallygate.gateway.privacy.CvvRedactor;
 import tallygate.gateway.privacy.DisplayText;
@@ -21,7 +21,7 @@ enum Step {
     void run(BoundProvider provider, RawRequest request) {
         switch (this) {
             case VERIFY -> {
-                if (provider.judge(request, ProviderSample.NOW) instanceof Judgement.Genuine genuine) {
+                if (provider.judge(request, ProviderSample.NOW) instanceof VerificationResult.Genuine genuine) {
                     genuine.events().forEach(event -> CvvRedactor.redacted(event, request));
                 }
             }

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.HeldKey;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alert.Severity;
 import tallygate.gateway.alert.Alerts;
@@ -49,13 +49,13 @@ class KeyExpiryMonitorTest {
     /** A provider stub that only has keys. */
     private record KeysOnlyProvider(List<HeldKey> keys) implements BoundProvider {
         @Override
-        public Judgement judge(RawRequest request, Optional<Instant> at) {
+        public VerificationResult judge(RawRequest request, Optional<Instant> at) {
             throw new AssertionError("nobody asked");
         }
 
         @Override
-        public Answer tryAgain() {
-            return Answer.empty(503);
+        public CallbackResponse tryAgain() {
+            return CallbackResponse.empty(503);
         }
 
         @Override

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Outcome;
-import tallygate.callback.handler.LateResults.Taken;
+import tallygate.callback.handler.LateResults.Settlement;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
@@ -41,14 +41,14 @@ class LateResultHandlerTest {
         knows("others");
         for (int i = 0; i < 5; i++) {
             assertThat(results.settle(1, OptionalInt.empty(), new Outcome.Done("ok")))
-                    .isEqualTo(Taken.AGAIN_LATER);
+                    .isEqualTo(Settlement.AGAIN_LATER);
         }
         assertThat(rig.row(1).leaseEpoch()).isEqualTo(1);
         var held = new Lease(new TaskId(1), 1);
         assertThat(rig.store.renew(List.of(held), Duration.ofSeconds(9))).isEmpty();
         assertThat(rig.store.apply(List.of(new TaskTransition.Done(held)))).isEmpty();
         assertThat(results.settle(1, OptionalInt.empty(), new Outcome.Done("ok")))
-                .isEqualTo(Taken.NOT_OURS);
+                .isEqualTo(Settlement.NOT_OURS);
     }
 
     @Test
@@ -56,7 +56,7 @@ class LateResultHandlerTest {
         rig.store.insert(List.of(SampleTasks.leased(1, "orders")), 1, WorkConfig.LEASE_DEFAULT);
         knows("orders");
         assertThat(results.settle(1, OptionalInt.empty(), new Outcome.Done("ok")))
-                .isEqualTo(Taken.APPLIED);
+                .isEqualTo(Settlement.APPLIED);
         assertThat(rig.row(1).status()).isEqualTo(TaskStatus.SUCCESS);
         assertThat(rig.row(1).leaseEpoch()).isEqualTo(2);
     }

@@ -14,7 +14,7 @@ import tallygate.callback.PaymentFacts;
 import tallygate.callback.Sentence;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.StateQuery;
-import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.EventBuilder;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Subscriptions;
 import tallygate.gateway.provider.ProviderClient;
@@ -147,7 +147,7 @@ public final class ProviderAmounts {
                                 List.of("refund", "dispute").contains(event.bizType()))
                         .thenComparingInt(ProviderAmounts::rank))
                 .map(event -> {
-                    EventDraft draft = new EventDraft(event.eventId()).order(event.bizId(), rank(event));
+                    EventBuilder draft = new EventBuilder(event.eventId()).order(event.bizId(), rank(event));
                     Subscriptions.idsAmong(event.facts().references()).forEach(draft::reference);
                     return draft.build(new byte[0]);
                 });

@@ -1,7 +1,7 @@
 package tallygate.gateway.mysql.payment;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static tallygate.gateway.payment.EventBuilder.event;
+import static tallygate.gateway.payment.EventFixture.event;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +18,7 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.LedgerStoreRig;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.payment.BookingContext;
-import tallygate.gateway.payment.EventBuilder;
+import tallygate.gateway.payment.EventFixture;
 import tallygate.gateway.payment.PaymentStore;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.LeasedTask;
@@ -74,16 +74,16 @@ public abstract class BookingRig<R extends LedgerStoreRig> {
                 store(event("session-" + id, "paid:" + id, 100).at(time).ids(id).order(id)));
     }
 
-    protected NewTask store(EventBuilder builder) {
+    protected NewTask store(EventFixture builder) {
         NewTask task = task(builder, EventRouting.to("orders", false, false));
         return ((Insertion.Unbooked) intake.insert(List.of(task), 0, LEASE).getFirst()).stored();
     }
 
-    protected NewTask task(EventBuilder builder, EventRouting routing) {
+    protected NewTask task(EventFixture builder, EventRouting routing) {
         return task(builder, routing, EventRouting.Origin.SINGLE);
     }
 
-    protected NewTask task(EventBuilder builder, EventRouting routing, EventRouting.Origin origin) {
+    protected NewTask task(EventFixture builder, EventRouting routing, EventRouting.Origin origin) {
         PaymentEvent event = builder.build();
         EventRouting.Routed routed = routing.route("shop", event, origin).getFirst();
         var request = new RawRequest("POST", "https", "", "/", List.of(), event.content(), "");
@@ -100,7 +100,7 @@ public abstract class BookingRig<R extends LedgerStoreRig> {
                 routed.payment());
     }
 
-    protected TaskId book(EventBuilder builder) {
+    protected TaskId book(EventFixture builder) {
         TaskId task = store(builder).id();
         payments.book(List.of(task));
         return task;

@@ -1,7 +1,7 @@
 package tallygate.gateway.mysql.payment;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static tallygate.gateway.payment.EventBuilder.event;
+import static tallygate.gateway.payment.EventFixture.event;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

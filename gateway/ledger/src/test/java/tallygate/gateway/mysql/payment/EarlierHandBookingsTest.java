@@ -24,7 +24,7 @@ import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.mysql.LedgerStoreRig;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.payment.BookingContext;
-import tallygate.gateway.payment.EventBuilder;
+import tallygate.gateway.payment.EventFixture;
 import tallygate.gateway.payment.PaymentStore;
 import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.task.TaskId;
@@ -44,7 +44,7 @@ class EarlierHandBookingsTest {
     @BeforeEach
     void load() throws IOException {
         rig.execute("UPDATE ledger_history SET is_complete = TRUE");
-        try (InputStream in = EventBuilder.class.getResourceAsStream("hand-bookings-0.5.0.sql")) {
+        try (InputStream in = EventFixture.class.getResourceAsStream("hand-bookings-0.5.0.sql")) {
             Stream.of(new String(in.readAllBytes(), StandardCharsets.UTF_8).split(";\r?\n"))
                     .forEach(rig::execute);
         }
@@ -111,7 +111,7 @@ class EarlierHandBookingsTest {
     }
 
     private void total(String order, long minor) {
-        PaymentEvent event = EventBuilder.event("total", "refunded:later", minor)
+        PaymentEvent event = EventFixture.event("total", "refunded:later", minor)
                 .ids("trade-" + order)
                 .order(order)
                 .currency("CNY")

@@ -1,6 +1,6 @@
 package tallygate.gateway.mysql.payment;
 
-import static tallygate.gateway.payment.EventBuilder.event;
+import static tallygate.gateway.payment.EventFixture.event;
 
 import java.time.Instant;
 import java.util.EnumSet;
@@ -13,7 +13,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts.Basis;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.EntryRules;
-import tallygate.gateway.payment.EventBuilder;
+import tallygate.gateway.payment.EventFixture;
 
 /** The provider's side of the simulation: one payment's events, and what they really amount to. */
 enum SimulatedPayment {
@@ -91,7 +91,7 @@ enum SimulatedPayment {
             event("forged", "refund-reversed:forged", 333).at(MIDNIGHT).build();
 
     /** @param movement the one that a void of this event takes out; empty if the simulation never voids the event */
-    private record Sent(EventBuilder event, String movement) {}
+    private record Sent(EventFixture event, String movement) {}
 
     @SuppressWarnings("ImmutableEnumChecker")
     private final Map<String, PaymentEvent> events = new LinkedHashMap<>();

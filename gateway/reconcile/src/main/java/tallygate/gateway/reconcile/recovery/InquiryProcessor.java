@@ -11,7 +11,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.Sentence;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.StateQuery.Found;
-import tallygate.callback.provider.StateQuery.Standing;
+import tallygate.callback.provider.StateQuery.PaymentStatus;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
@@ -111,8 +111,8 @@ public final class InquiryProcessor {
             when inquiry.reason() != Inquiry.Reason.BANK_MISS && queried().awaitsRefund(inquiry, query.get(), known) ->
                 retryQuietly(leased, code(known.standing()), "money has gone back; it is booked with its refund");
             case Found.Known known
-            when known.standing() == Standing.IN_PROGRESS && awaitsDueDate(leased, known, query.get()) -> {}
-            case Found.Known(Standing standing, List<PaymentEvent> events) ->
+            when known.standing() == PaymentStatus.IN_PROGRESS && awaitsDueDate(leased, known, query.get()) -> {}
+            case Found.Known(PaymentStatus standing, List<PaymentEvent> events) ->
                 handleStatus(leased, standing, events, history);
             case Found.NoSuch(Sentence detail) -> retryLater(leased, "no-such", detail.english());
             case Found.NotAskable(Sentence detail) -> {
@@ -146,7 +146,7 @@ public final class InquiryProcessor {
     private void followRefund(Leased leased, Found.Known known, StateQuery query) {
         List<PaymentEvent> events = known.events();
         // In a response about the refund alone, the standing says whether it has ended.
-        boolean hasEnded = events.size() == 1 && known.standing() != Standing.IN_PROGRESS;
+        boolean hasEnded = events.size() == 1 && known.standing() != PaymentStatus.IN_PROGRESS;
         String id = leased.inquiry().followedRefund().orElseThrow();
         Optional<PaymentEvent> refund = events.stream()
                 .filter(event -> event.providerTxnId().equals(id))
@@ -155,7 +155,7 @@ public final class InquiryProcessor {
             // A cancelled refund may be deleted, but a list may also lag behind.
             retryLater(leased, "no-such", "the payment does not list the refund");
         } else if (!hasEnded && query.openTypes().contains(refund.get().eventType())) {
-            retryLater(leased, code(Standing.IN_PROGRESS), "the refund is not final yet");
+            retryLater(leased, code(PaymentStatus.IN_PROGRESS), "the refund is not final yet");
         } else {
             queried().recoverRefund(leased.inquiry(), refund.get());
             answered(leased, "refund-ended", "the refund is " + refund.get().status());
@@ -169,7 +169,8 @@ public final class InquiryProcessor {
                         .isAccepted(inquiry.source(), inquiry.reference(), DiscrepancyKind.CALLBACK_MISSING.code());
     }
 
-    private void handleStatus(Leased leased, Standing standing, List<PaymentEvent> events, PaymentHistory history) {
+    private void handleStatus(
+            Leased leased, PaymentStatus standing, List<PaymentEvent> events, PaymentHistory history) {
         QueriedEventRecovery queried = queried();
         Inquiry inquiry = leased.inquiry();
         switch (standing) {
@@ -186,9 +187,9 @@ public final class InquiryProcessor {
                 int recovered = queried.recover(
                         inquiry,
                         events.stream().map(history::afterFailures).toList(),
-                        standing == Standing.PAID_THEN_REFUNDED);
+                        standing == PaymentStatus.PAID_THEN_REFUNDED);
                 answered(leased, code(standing), recovered + " recovered");
-                if (recovered > 0 || (standing == Standing.PAID_THEN_REFUNDED && queried.isBooked(inquiry))) {
+                if (recovered > 0 || (standing == PaymentStatus.PAID_THEN_REFUNDED && queried.isBooked(inquiry))) {
                     queried.explainMissing(inquiry, code(standing));
                 }
             }
@@ -304,7 +305,7 @@ public final class InquiryProcessor {
         stores.discrepancies().open(finding);
     }
 
-    private static String code(Standing standing) {
+    private static String code(PaymentStatus standing) {
         return standing.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

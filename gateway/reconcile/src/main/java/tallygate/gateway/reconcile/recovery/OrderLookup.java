@@ -198,7 +198,7 @@ public final class OrderLookup {
             queried.reportRefunded(inquiry, payment);
             return answer(Kind.REFUNDED, payment);
         }
-        boolean isRefunded = known.standing() == StateQuery.Standing.PAID_THEN_REFUNDED;
+        boolean isRefunded = known.standing() == StateQuery.PaymentStatus.PAID_THEN_REFUNDED;
         if (isRefunded && !isBooked) {
             // It delivers the payment once the refund has come, or the refunds if this node stops after the payment.
             stores.inquiries()

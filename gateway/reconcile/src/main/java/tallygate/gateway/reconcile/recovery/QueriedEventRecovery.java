@@ -79,7 +79,7 @@ final class QueriedEventRecovery {
 
     /** The response's payment, if money has gone back and its refund is neither in the response nor in the ledger. */
     private Optional<PaymentEvent> withoutRefund(String source, StateQuery query, StateQuery.Found.Known known) {
-        if (known.standing() != StateQuery.Standing.PAID_THEN_REFUNDED
+        if (known.standing() != StateQuery.PaymentStatus.PAID_THEN_REFUNDED
                 || known.events().stream().anyMatch(RefundRule::paysBack)) {
             return Optional.empty();
         }

@@ -126,7 +126,7 @@ final class RowRecovery {
         return row.kind() == RowKind.PAY
                 && known.related().refundedMinor() == 0
                 && found instanceof StateQuery.Found.Known(var standing, var events)
-                && standing == StateQuery.Standing.PAID_THEN_REFUNDED
+                && standing == StateQuery.PaymentStatus.PAID_THEN_REFUNDED
                 && known.link().paymentTasks().stream().noneMatch(LocalPayment::collects)
                 && events.stream()
                         .anyMatch(event -> isSame(row, event)
@@ -143,7 +143,11 @@ final class RowRecovery {
                 yield same.isEmpty()
                         ? notReported(row, result, known)
                         : recover(
-                                row, result, same, "query", known.standing() == StateQuery.Standing.PAID_THEN_REFUNDED);
+                                row,
+                                result,
+                                same,
+                                "query",
+                                known.standing() == StateQuery.PaymentStatus.PAID_THEN_REFUNDED);
             }
             case StateQuery.Found.NoSuch none ->
                 new Outcome(
@@ -169,7 +173,7 @@ final class RowRecovery {
         if (result instanceof MatchResult.RefundUnderWay) {
             return new Outcome(result, stated, true);
         }
-        boolean isOfThePayment = known.standing() == StateQuery.Standing.ENDED_UNPAID
+        boolean isOfThePayment = known.standing() == StateQuery.PaymentStatus.ENDED_UNPAID
                 || known.events().stream()
                         .flatMap(event -> event.effect().stream())
                         .anyMatch(effect -> row.ids().effects().contains(effect.key()));

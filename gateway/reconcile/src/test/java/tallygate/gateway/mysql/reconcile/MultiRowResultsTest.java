@@ -59,7 +59,7 @@ class MultiRowResultsTest extends ReconcileRig {
     @Test
     void queriesAPendingRefundOrOpensADiscrepancy() throws Exception {
         payment();
-        answer = new StateQuery.Found.Known(StateQuery.Standing.PAID, List.of());
+        answer = new StateQuery.Found.Known(StateQuery.PaymentStatus.PAID, List.of());
         RunReport report = refunded("PROCESSING");
         assertThat(report.rows()).isEqualTo(Map.of("refund-under-way", 1L));
         assertThat(report.isComplete()).isFalse();

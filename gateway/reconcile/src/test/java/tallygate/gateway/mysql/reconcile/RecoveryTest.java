@@ -79,11 +79,11 @@ class RecoveryTest extends ReconcileRig {
     void recoversOnlyWhatTheProviderConfirms() throws Exception {
         importStatement(DAY, List.of(paid("2026-05-02", "420001", "PG-1")), ONE_PAID);
 
-        answer = new StateQuery.Found.Known(StateQuery.Standing.PAID, List.of(known(8_799)));
+        answer = new StateQuery.Found.Known(StateQuery.PaymentStatus.PAID, List.of(known(8_799)));
         assertThat(run(DAY, Account.RecoveryMode.ASK).recovered()).isZero();
         assertThat(discrepancies()).containsExactly("contradiction paid:420001");
 
-        answer = new StateQuery.Found.Known(StateQuery.Standing.PAID, List.of(known(8_800)));
+        answer = new StateQuery.Found.Known(StateQuery.PaymentStatus.PAID, List.of(known(8_800)));
         RunReport report = run(DAY, Account.RecoveryMode.ASK);
 
         assertThat(report.recovered()).isEqualTo(1);

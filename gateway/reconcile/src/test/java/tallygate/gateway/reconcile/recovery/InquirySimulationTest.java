@@ -196,14 +196,14 @@ class InquirySimulationTest {
                     return new StateQuery.Found.NoSuch(Sentence.verbatim("not yet"));
                 }
                 case 4 -> {
-                    return new StateQuery.Found.Known(StateQuery.Standing.IN_PROGRESS, List.of());
+                    return new StateQuery.Found.Known(StateQuery.PaymentStatus.IN_PROGRESS, List.of());
                 }
                 default -> {
                     // The final response follows below.
                 }
             }
             if (!truth.getOrDefault(id, false)) {
-                return new StateQuery.Found.Known(StateQuery.Standing.ENDED_UNPAID, List.of());
+                return new StateQuery.Found.Known(StateQuery.PaymentStatus.ENDED_UNPAID, List.of());
             }
             toldPaid.add("shop:paid:" + id);
             PaymentEvent paid = new PaymentEvent(
@@ -220,7 +220,7 @@ class InquirySimulationTest {
                     Optional.of(new PaymentEvent.Effect("paid", id)),
                     new byte[32],
                     new byte[] {'{', '}'});
-            return new StateQuery.Found.Known(StateQuery.Standing.PAID, List.of(paid));
+            return new StateQuery.Found.Known(StateQuery.PaymentStatus.PAID, List.of(paid));
         }
 
         private void check() {

@@ -6,14 +6,14 @@ import tallygate.callback.Sentence;
 import tallygate.signature.Header;
 
 /** The result of an HTTP call, classified by whether the server may have acted on it. */
-public sealed interface Called {
+public sealed interface CallResult {
     /**
      * A response arrived.
      *
      * @param body truncated to the limit; must not be modified
      * @param isCut whether the body exceeded the limit
      */
-    record Answered(int status, List<Header> headers, byte[] body, boolean isCut) implements Called {
+    record Answered(int status, List<Header> headers, byte[] body, boolean isCut) implements CallResult {
         private static final int TARGET_CHARS_MAX = 120;
 
         public Answered {
@@ -54,8 +54,8 @@ public sealed interface Called {
      *
      * @param isDeployFault an unknown host or rejected certificate, which affects every call
      */
-    record NotSent(Sentence why, boolean isDeployFault) implements Called {}
+    record NotSent(Sentence why, boolean isDeployFault) implements CallResult {}
 
     /** Bytes were sent but no valid response arrived, so the server may have acted. */
-    record NoAnswer(Sentence why) implements Called {}
+    record NoAnswer(Sentence why) implements CallResult {}
 }

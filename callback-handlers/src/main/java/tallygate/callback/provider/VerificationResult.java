@@ -1,12 +1,12 @@
 package tallygate.callback.provider;
 
 import java.util.List;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.PaymentEvent;
 import tallygate.signature.Reason;
 
 /** The result of verifying one callback. */
-public sealed interface Judgement {
+public sealed interface VerificationResult {
     /**
      * A callback whose signature is valid, with its parsed events.
      *
@@ -16,8 +16,13 @@ public sealed interface Judgement {
      * @param success the response, sent only after all events are committed
      * @param probes the provider's signed URL tests, which are acknowledged but not stored
      */
-    record Genuine(List<PaymentEvent> events, String decrypted, String keyId, Answer success, List<PaymentEvent> probes)
-            implements Judgement {
+    record Genuine(
+            List<PaymentEvent> events,
+            String decrypted,
+            String keyId,
+            CallbackResponse success,
+            List<PaymentEvent> probes)
+            implements VerificationResult {
         /** The {@link PaymentEvent#hold()} by which a reader marks the provider's test of the URL. */
         public static final String PROBE = "probe";
 
@@ -27,7 +32,7 @@ public sealed interface Judgement {
         }
 
         /** Separates the probes from the events to store. */
-        public Genuine(List<PaymentEvent> events, String decrypted, String keyId, Answer success) {
+        public Genuine(List<PaymentEvent> events, String decrypted, String keyId, CallbackResponse success) {
             this(
                     events.stream().filter(event -> !event.hold().equals(PROBE)).toList(),
                     decrypted,
@@ -44,8 +49,9 @@ public sealed interface Judgement {
      * @param answer the response, never one that the provider treats as success
      * @param lacksHeader whether a required header is absent, which a proxy may have caused
      */
-    record Refused(Reason reason, String detail, Answer answer, boolean lacksHeader) implements Judgement {
-        public Refused(Reason reason, String detail, Answer answer) {
+    record Refused(Reason reason, String detail, CallbackResponse answer, boolean lacksHeader)
+            implements VerificationResult {
+        public Refused(Reason reason, String detail, CallbackResponse answer) {
             this(reason, detail, answer, false);
         }
     }
@@ -55,12 +61,13 @@ public sealed interface Judgement {
      *
      * @param hintId notifications with the same id share one inquiry, so it must cover everything that the query uses
      */
-    record NeedsConfirmation(String hintId, List<PaymentEvent> claimed, Answer answer) implements Judgement {
+    record NeedsConfirmation(String hintId, List<PaymentEvent> claimed, CallbackResponse answer)
+            implements VerificationResult {
         public NeedsConfirmation {
             claimed = List.copyOf(claimed);
         }
     }
 
     /** A URL verification, such as a GET challenge. It gets a response, and nothing is stored. */
-    record Handshake(Answer answer) implements Judgement {}
+    record Handshake(CallbackResponse answer) implements VerificationResult {}
 }

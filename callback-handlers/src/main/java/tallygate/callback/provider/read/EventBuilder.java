@@ -21,7 +21,7 @@ import tallygate.callback.PaymentFacts;
  * {@link #digestField} and the standard fields as of {@link #freezeDigest}.
  */
 @SuppressWarnings("InlineMeSuggester") // its annotation is not on the class path
-public final class EventDraft {
+public final class EventBuilder {
     private static final char REPLACEMENT = '\uFFFD';
 
     /** Events about these change no order's balance. */
@@ -64,36 +64,36 @@ public final class EventDraft {
     private Optional<Instant> restatedAt = Optional.empty();
 
     /** @param eventId the provider's event id, or one derived from other fields */
-    public EventDraft(String eventId) {
+    public EventBuilder(String eventId) {
         this.eventId = clean(eventId);
     }
 
     /** The provider's event type. */
-    public EventDraft type(String provided) {
+    public EventBuilder type(String provided) {
         type = clean(provided);
         return this;
     }
 
     /** The event's category, such as {@code refund}; {@code payment} by default. */
-    public EventDraft bizType(String word) {
+    public EventBuilder bizType(String word) {
         bizType = word;
         return this;
     }
 
     /** The merchant's order id. */
-    public EventDraft order(String id) {
+    public EventBuilder order(String id) {
         return order(id, PaymentFacts.FIRST_RANK);
     }
 
     /** @param rank the field's position, from 1, among the provider's order references */
-    public EventDraft order(String id, int rank) {
+    public EventBuilder order(String id, int rank) {
         order = clean(id);
         orderRank = rank;
         return this;
     }
 
     /** Takes the first of the provider's order references that is not empty, and ranks it by its position. */
-    public EventDraft firstOrder(String... references) {
+    public EventBuilder firstOrder(String... references) {
         for (int i = 0; i < references.length; i++) {
             if (!references[i].isEmpty()) {
                 return order(references[i], PaymentFacts.FIRST_RANK + i);
@@ -103,12 +103,12 @@ public final class EventDraft {
     }
 
     /** If the event has no order, takes the provider's own id until a related event names the shop's. */
-    public EventDraft orProvisionalOrder(String id) {
+    public EventBuilder orProvisionalOrder(String id) {
         return order.isEmpty() ? order(id, PaymentFacts.PROVISIONAL_RANK) : this;
     }
 
     /** The provider's id of the payment, refund or dispute. */
-    public EventDraft transaction(String id) {
+    public EventBuilder transaction(String id) {
         transaction = clean(id);
         return this;
     }
@@ -117,41 +117,41 @@ public final class EventDraft {
      * @param text as on the wire
      * @param code the currency as on the wire
      */
-    public EventDraft amount(String text, Amounts rule, String code) {
+    public EventBuilder amount(String text, Amounts rule, String code) {
         amount = clean(text);
         currency = Amounts.currency(code);
         amountMinor = rule.minor(text, currency);
         return this;
     }
 
-    public EventDraft status(String provided) {
+    public EventBuilder status(String provided) {
         status = clean(provided);
         return this;
     }
 
-    public EventDraft occurredAt(Optional<Instant> instant) {
+    public EventBuilder occurredAt(Optional<Instant> instant) {
         occurredAt = instant;
         return this;
     }
 
     /** The event only repeats a movement that was made at this time. See {@link PaymentFacts#restatedAt}. */
-    public EventDraft restates(Optional<Instant> madeAt) {
+    public EventBuilder restates(Optional<Instant> madeAt) {
         restatedAt = madeAt;
         return this;
     }
 
     /** Declares the money effect; an empty reference declares none. */
-    public EventDraft effect(String kind, String reference) {
+    public EventBuilder effect(String kind, String reference) {
         effect = reference.isEmpty() ? Optional.empty() : Optional.of(new PaymentEvent.Effect(kind, clean(reference)));
         return this;
     }
 
-    public EventDraft effect(EffectKind kind, String reference) {
+    public EventBuilder effect(EffectKind kind, String reference) {
         return effect(kind.code(), reference);
     }
 
     /** Declares the money effect if the condition holds. */
-    public EventDraft effectIf(boolean condition, EffectKind kind, String reference) {
+    public EventBuilder effectIf(boolean condition, EffectKind kind, String reference) {
         return condition ? effect(kind, reference) : this;
     }
 
@@ -159,18 +159,18 @@ public final class EventDraft {
      * Declares an effect that undoes the effect of kind {@code undone} with the same reference, if that one is
      * reported.
      */
-    public EventDraft reversal(EffectKind kind, EffectKind undone, String reference) {
+    public EventBuilder reversal(EffectKind kind, EffectKind undone, String reference) {
         return effect(kind, reference).reverses(undone, reference);
     }
 
     /** Declares that the event announces nothing if it has no effect: it is pending, has failed or only informs. */
-    public EventDraft movesNoMoneyIf(boolean condition) {
+    public EventBuilder movesNoMoneyIf(boolean condition) {
         movesNoMoney |= condition;
         return this;
     }
 
     /** Declares that the event is reported if it has no effect, whatever else its payment has. */
-    public EventDraft mayMoveMoneyIf(boolean condition) {
+    public EventBuilder mayMoveMoneyIf(boolean condition) {
         return condition && effect.isEmpty() ? announces(Direction.UNKNOWN, Announcement.ANY) : this;
     }
 
@@ -180,20 +180,20 @@ public final class EventDraft {
      * @param reference that of the effect which would book it, or {@link Announcement#ANY}; empty for the event's
      *     transaction
      */
-    public EventDraft announces(Direction direction, String reference) {
+    public EventBuilder announces(Direction direction, String reference) {
         announced = Optional.of(direction);
         announcedReference = clean(reference);
         return this;
     }
 
     /** Declares that the payment's movements in this direction add up to at least the event's amount. */
-    public EventDraft announcesTotal(Direction direction) {
+    public EventBuilder announcesTotal(Direction direction) {
         announcesTotal = true;
         return announces(direction, Announcement.ANY);
     }
 
     /** The same for a total that the event states beside its own amount. Call it after {@link #amount}. */
-    public EventDraft announcesTotal(Direction direction, String total, Amounts rule) {
+    public EventBuilder announcesTotal(Direction direction, String total, Amounts rule) {
         totalMinor = rule.minor(total, currency);
         return announcesTotal(direction);
     }
@@ -204,40 +204,40 @@ public final class EventDraft {
     }
 
     /** For a provider whose won disputes are booked. An undeclared event of a dispute may then be one that returns money. */
-    public EventDraft booksOutcomes() {
+    public EventBuilder booksOutcomes() {
         booksOutcomes = true;
         return this;
     }
 
     /** For a provider whose payments are never booked: only its refunds and disputes announce money. */
-    public EventDraft booksNoMoney() {
+    public EventBuilder booksNoMoney() {
         booksMoney = false;
         return this;
     }
 
     /** Makes the effect count only if the effect with this key is reported too. */
-    public EventDraft reverses(String effectKey) {
+    public EventBuilder reverses(String effectKey) {
         reverses = clean(effectKey);
         return this;
     }
 
-    public EventDraft reverses(EffectKind kind, String reference) {
+    public EventBuilder reverses(EffectKind kind, String reference) {
         return reverses(kind.code() + ":" + reference);
     }
 
-    public EventDraft basis(PaymentFacts.Basis counted) {
+    public EventBuilder basis(PaymentFacts.Basis counted) {
         basis = counted;
         return this;
     }
 
     /** Names the payment. Without it, an event that collects money belongs to the payment in its effect's reference. */
-    public EventDraft payment(String id) {
+    public EventBuilder payment(String id) {
         payment = clean(id);
         return this;
     }
 
     /** Adds another id of the same payment, unless it is empty. */
-    public EventDraft reference(String id) {
+    public EventBuilder reference(String id) {
         if (!id.isEmpty()) {
             references.add(clean(id));
         }
@@ -248,18 +248,18 @@ public final class EventDraft {
      * Adds the provider's customer ids and the customer's e-mail addresses, by which the payment can be found. Empty
      * ones are left out.
      */
-    public EventDraft customer(String... terms) {
+    public EventBuilder customer(String... terms) {
         customer = customer.plus(List.of(terms));
         return this;
     }
 
-    public EventDraft inheritsOrder(boolean inherits) {
+    public EventBuilder inheritsOrder(boolean inherits) {
         inheritsOrder = inherits;
         return this;
     }
 
     /** Records how much of the authorised amount was not captured. Call it after {@link #amount}. */
-    public EventDraft authorised(String text, Amounts rule) {
+    public EventBuilder authorised(String text, Amounts rule) {
         uncapturedMinor = amountMinor.isEmpty()
                 ? 0
                 : Math.max(0, rule.minor(text, currency).orElse(0) - amountMinor.getAsLong());
@@ -267,14 +267,14 @@ public final class EventDraft {
     }
 
     /** Reduces an authorised amount to what was captured. The amount becomes unknown if the rest is invalid. */
-    public EventDraft subtractUncaptured(String text, Amounts rule) {
+    public EventBuilder subtractUncaptured(String text, Amounts rule) {
         subtract(text, rule);
         uncapturedMinor = amountMinor.isEmpty() ? 0 : rule.minor(text, currency).orElse(0);
         return this;
     }
 
     /** Reduces the amount, by a discount for example. It becomes unknown if the part is invalid. */
-    public EventDraft subtract(String text, Amounts rule) {
+    public EventBuilder subtract(String text, Amounts rule) {
         long rest = rule.minor(text, currency).orElse(-1);
         if (rest < 0 || rest > amountMinor.orElse(-1)) {
             amountMinor = OptionalLong.empty();
@@ -284,13 +284,13 @@ public final class EventDraft {
         return amount(rule.text(amountMinor.getAsLong() - rest, currency), rule, currency);
     }
 
-    public EventDraft test(boolean isTest) {
+    public EventBuilder test(boolean isTest) {
         mode = isTest ? PaymentFacts.Mode.TEST : PaymentFacts.Mode.LIVE;
         return this;
     }
 
     /** Replaces an ambiguous event id. The former one still identifies events that are already stored. */
-    public EventDraft replaceId(String id) {
+    public EventBuilder replaceId(String id) {
         if (!id.equals(eventId)) {
             formerEventId = eventId;
             eventId = clean(id);
@@ -299,7 +299,7 @@ public final class EventDraft {
     }
 
     /** The key under which earlier versions stored this effect, so that it is not booked again. */
-    public EventDraft formerEffectKey(String key) {
+    public EventBuilder formerEffectKey(String key) {
         formerEffectKey = clean(key);
         return this;
     }
@@ -309,7 +309,7 @@ public final class EventDraft {
      * redelivery is a duplicate or a conflict, so a reader must never change what it sets before this call. It may
      * override any field afterwards.
      */
-    public EventDraft freezeDigest() {
+    public EventBuilder freezeDigest() {
         if (!isDigestFrozen) {
             isDigestFrozen = true;
             digest.add("type", type)
@@ -323,19 +323,19 @@ public final class EventDraft {
     }
 
     /** Stores the event without delivering it. */
-    public EventDraft hold(String why) {
+    public EventBuilder hold(String why) {
         hold = why;
         return this;
     }
 
     /** Adds a field to the digest. */
-    public EventDraft digestField(String name, String value) {
+    public EventBuilder digestField(String name, String value) {
         digest.add(name, value);
         return this;
     }
 
     /** Adds a JSON value to the digest. */
-    public EventDraft digestField(String name, JsonValue value) {
+    public EventBuilder digestField(String name, JsonValue value) {
         digest.add(name, value);
         return this;
     }
@@ -384,7 +384,7 @@ public final class EventDraft {
      * The event says that the effect with this reference has failed. The ledger reports it if another event has booked
      * that.
      */
-    public EventDraft denies(String reference) {
+    public EventBuilder denies(String reference) {
         denied = reference;
         return announces(Direction.NOTHING, reference);
     }

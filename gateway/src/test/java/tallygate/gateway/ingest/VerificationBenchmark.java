@@ -15,7 +15,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.BusinessDigest;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
@@ -37,7 +37,7 @@ import tallygate.signature.RawRequest;
 @Measurement(iterations = 5, time = 1)
 @Fork(1)
 @SuppressWarnings("NullAway.Init") // JMH calls the set-up method first
-public class JudgementBenchmark {
+public class VerificationBenchmark {
     private static final int REQUESTS = 512;
 
     private BoundProvider provider;
@@ -66,7 +66,7 @@ public class JudgementBenchmark {
 
     /** Everything: signature, time, JSON, event, digest. */
     @Benchmark
-    public Judgement verify() {
+    public VerificationResult verify() {
         return provider.judge(next(), Optional.of(StripeSample.AT));
     }
 

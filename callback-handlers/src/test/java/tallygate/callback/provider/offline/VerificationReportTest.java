@@ -21,7 +21,7 @@ import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.RawRequest;
 
-class JudgementReportTest {
+class VerificationReportTest {
     private static final Instant NOW = Instant.parse("2026-06-01T08:00:00Z");
     private static final Providers PROVIDERS = Providers.builtIn();
     private static final SampleEvent EVENT = new SampleEvent("", "evt_1", 1, "o-1", "pi_1", OptionalLong.of(1_099), "");
@@ -42,7 +42,7 @@ class JudgementReportTest {
     @Test
     void reportsEventsAndResponseOfValidRequest() throws UnreadableException {
         BoundProvider mine = stripe("whsec_mine");
-        JsonValue report = JsonReader.read(JudgementReport.of("shop", mine, made(mine), Optional.of(NOW)));
+        JsonValue report = JsonReader.read(VerificationReport.of("shop", mine, made(mine), Optional.of(NOW)));
         assertThat(report.scalarAt("/valid")).isEqualTo("true");
         assertThat(report.scalarAt("/events/0/eventId")).isEqualTo("evt_1");
         assertThat(report.scalarAt("/events/0/amountMinor")).isEqualTo("1099");
@@ -53,7 +53,7 @@ class JudgementReportTest {
     @Test
     void namesEndpointWithMatchingKey() throws UnreadableException {
         BoundProvider theirs = stripe("whsec_theirs");
-        String line = JudgementReport.of(
+        String line = VerificationReport.of(
                 "shop", stripe("whsec_mine"), made(theirs), Optional.of(NOW), Map.of("shop-test", theirs));
         JsonValue report = JsonReader.read(line);
         assertThat(report.scalarAt("/valid")).isEqualTo("false");

@@ -20,7 +20,7 @@ import tallygate.config.key.Section;
  * @param probe empty unless a URL is asked about outcomes
  * @param databaseProbe empty unless the shop's database is asked instead
  */
-public record CareConfig(
+public record DispatchConfig(
         int priority,
         int concurrencyMin,
         Duration scan,
@@ -31,15 +31,15 @@ public record CareConfig(
         Optional<ProbeConfig> probe,
         Optional<DatabaseProbeConfig> databaseProbe) {
     private static final Key<Integer> PRIORITY =
-            Key.of("care.priority", Kinds.integer(0, 9)).or("5");
+            Key.of("dispatch.priority", Kinds.integer(0, 9)).or("5");
     private static final Key<Integer> CONCURRENCY_MIN =
-            Key.of("care.concurrency-min", Kinds.integer(1, 10_000)).or("2");
+            Key.of("dispatch.concurrency-min", Kinds.integer(1, 10_000)).or("2");
     private static final Key<Duration> SCAN =
-            Key.of("care.scan", Kinds.duration("10ms", "1h")).or("200ms");
+            Key.of("dispatch.scan", Kinds.duration("10ms", "1h")).or("200ms");
     private static final Key<Integer> POISON =
-            Key.of("care.poison", Kinds.integer(0, 100_000)).or("100");
+            Key.of("dispatch.poison", Kinds.integer(0, 100_000)).or("100");
 
-    private static final Key<String> VERSION = Key.optional("care.version", Kinds.name());
+    private static final Key<String> VERSION = Key.optional("dispatch.version", Kinds.name());
 
     /** Keys that appear directly under the route. */
     static final List<Key<?>> KEYS = List.of(PRIORITY, CONCURRENCY_MIN, SCAN, POISON, VERSION);
@@ -58,9 +58,9 @@ public record CareConfig(
         }
     }
 
-    static CareConfig from(Section route, boolean sendsOriginal, Optional<HandlerDatabaseConfig> ofHandler) {
+    static DispatchConfig from(Section route, boolean sendsOriginal, Optional<HandlerDatabaseConfig> ofHandler) {
         Optional<Probes> probes = route.optional("probe", probe -> Probes.from(probe, ofHandler));
-        return new CareConfig(
+        return new DispatchConfig(
                 route.value(PRIORITY),
                 route.value(CONCURRENCY_MIN),
                 route.value(SCAN),

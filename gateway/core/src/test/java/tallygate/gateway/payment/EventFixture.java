@@ -11,7 +11,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 
 /** Builds the events of payment {@code pay_1} for tests. The event id is also its type and transaction id. */
-public final class EventBuilder {
+public final class EventFixture {
     @SuppressWarnings("TimeInStaticInitializer") // one recent base for all relative event times
     private static final Instant START = Instant.now().minusSeconds(3600);
 
@@ -33,101 +33,101 @@ public final class EventBuilder {
     private boolean isUnbooked;
     private Instant time = START;
 
-    private EventBuilder(String id) {
+    private EventFixture(String id) {
         this.id = id;
         this.transaction = id;
         this.type = id;
     }
 
-    public static EventBuilder event(String id) {
-        return new EventBuilder(id);
+    public static EventFixture event(String id) {
+        return new EventFixture(id);
     }
 
-    public static EventBuilder event(String id, String effect, long amount) {
+    public static EventFixture event(String id, String effect, long amount) {
         return event(id).effect(effect).amount(amount);
     }
 
-    public EventBuilder amount(long minor) {
+    public EventFixture amount(long minor) {
         amount = OptionalLong.of(minor);
         return this;
     }
 
-    public EventBuilder currency(String code) {
+    public EventFixture currency(String code) {
         currency = code;
         return this;
     }
 
-    public EventBuilder effect(String key) {
+    public EventFixture effect(String key) {
         String[] parts = key.split(":", 2);
         effect = Optional.of(new PaymentEvent.Effect(parts[0], parts[1]));
         return this;
     }
 
-    public EventBuilder ids(String... values) {
+    public EventFixture ids(String... values) {
         ids = List.of(values);
         return this;
     }
 
-    public EventBuilder order(String value) {
+    public EventFixture order(String value) {
         order = value;
         return this;
     }
 
-    public EventBuilder transaction(String value) {
+    public EventFixture transaction(String value) {
         transaction = value;
         return this;
     }
 
-    public EventBuilder basis(PaymentFacts.Basis value) {
+    public EventFixture basis(PaymentFacts.Basis value) {
         basis = value;
         return this;
     }
 
-    public EventBuilder mode(PaymentFacts.Mode value) {
+    public EventFixture mode(PaymentFacts.Mode value) {
         mode = value;
         return this;
     }
 
-    public EventBuilder reverses(String value) {
+    public EventFixture reverses(String value) {
         reverses = value;
         return this;
     }
 
-    public EventBuilder formerId(String value) {
+    public EventFixture formerId(String value) {
         formerId = value;
         return this;
     }
 
-    public EventBuilder formerEffect(String value) {
+    public EventFixture formerEffect(String value) {
         formerEffect = value;
         return this;
     }
 
-    public EventBuilder uncaptured(long value) {
+    public EventFixture uncaptured(long value) {
         uncaptured = value;
         return this;
     }
 
-    public EventBuilder type(String value) {
+    public EventFixture type(String value) {
         type = value;
         return this;
     }
 
-    public EventBuilder rank(int value) {
+    public EventFixture rank(int value) {
         rank = value;
         return this;
     }
 
-    public EventBuilder unbooked() {
+    public EventFixture unbooked() {
         isUnbooked = true;
         return this;
     }
 
-    public EventBuilder second(int value) {
+    public EventFixture second(int value) {
         return at(START.plusSeconds(value));
     }
 
-    public EventBuilder at(Instant value) {
+    public EventFixture at(Instant value) {
         time = value;
         return this;
     }

@@ -9,7 +9,7 @@ import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.Finding;
 import tallygate.callback.provider.Finding.Cause;
 import tallygate.callback.provider.HeldKey;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.signature.HashAlgorithm;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
@@ -20,12 +20,12 @@ import tallygate.signature.Reason;
  *
  * @param publicUrl as configured, where the endpoint has one
  */
-public record Trial(BoundProvider provider, Optional<String> publicUrl) {
+public record VariantCheck(BoundProvider provider, Optional<String> publicUrl) {
     private static final int DIGEST_DIGITS = 16;
 
     /** Findings, most likely first; empty if the request is valid or no cause is found. */
     public List<Finding> of(RawRequest request, Optional<Instant> at) {
-        if (!(provider.judge(request, at) instanceof Judgement.Refused refused)) {
+        if (!(provider.judge(request, at) instanceof VerificationResult.Refused refused)) {
             return List.of();
         }
         Optional<Finding> header =
@@ -63,7 +63,7 @@ public record Trial(BoundProvider provider, Optional<String> publicUrl) {
         };
     }
 
-    private List<Finding> diagnose(RawRequest request, Judgement.Refused refused) {
+    private List<Finding> diagnose(RawRequest request, VerificationResult.Refused refused) {
         return switch (refused.reason()) {
             case TIMESTAMP_EXPIRED, TIMESTAMP_IN_FUTURE ->
                 singleFinding(
@@ -89,13 +89,13 @@ public record Trial(BoundProvider provider, Optional<String> publicUrl) {
         return List.of(new Finding(cause, detail));
     }
 
-    private static List<Finding> missingSignature(Judgement.Refused refused) {
+    private static List<Finding> missingSignature(VerificationResult.Refused refused) {
         return refused.lacksHeader()
                 ? singleFinding(Cause.HEADER_MISSING, refused.detail() + "; a proxy may have dropped it")
                 : singleFinding(Cause.FIELD_MISSING, refused.detail());
     }
 
-    private List<Finding> noMatchingKey(RawRequest request, Judgement.Refused refused) {
+    private List<Finding> noMatchingKey(RawRequest request, VerificationResult.Refused refused) {
         return singleFinding(
                 Cause.NO_KEY_FITS,
                 refused.detail() + "; tried the request as received and with common proxy changes undone; body of "
@@ -147,9 +147,9 @@ public record Trial(BoundProvider provider, Optional<String> publicUrl) {
     /** Whether the signature is valid, ignoring timestamp and merchant. */
     private boolean hasValidSignature(RawRequest changed) {
         return switch (provider.judge(changed, Optional.empty())) {
-            case Judgement.Genuine _ -> true;
-            case Judgement.Refused refused -> refused.reason() == Reason.MERCHANT_MISMATCH;
-            case Judgement.NeedsConfirmation _, Judgement.Handshake _ -> false;
+            case VerificationResult.Genuine _ -> true;
+            case VerificationResult.Refused refused -> refused.reason() == Reason.MERCHANT_MISMATCH;
+            case VerificationResult.NeedsConfirmation _, VerificationResult.Handshake _ -> false;
         };
     }
 

@@ -9,21 +9,21 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tallygate.callback.Answer;
+import tallygate.callback.CallbackResponse;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.EndpointOptions.Environment;
 import tallygate.callback.provider.Finding;
-import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.JsonWriter;
 import tallygate.signature.LetterCase;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
 /** Formats a verification result as one line of JSON, without secrets, bodies or signatures. */
-public final class JudgementReport {
-    private JudgementReport() {}
+public final class VerificationReport {
+    private VerificationReport() {}
 
     /** Verifies a request and diagnoses a rejection. */
     public static String of(String endpoint, BoundProvider provider, RawRequest request, Optional<Instant> at) {
@@ -43,7 +43,7 @@ public final class JudgementReport {
             Map<String, BoundProvider> others) {
         Json json = new Json().text("endpoint", endpoint);
         switch (provider.judge(request, at)) {
-            case Judgement.Genuine genuine -> {
+            case VerificationResult.Genuine genuine -> {
                 json.raw("valid", "true").text("reason", "").text("detail", "");
                 events(
                         json,
@@ -53,7 +53,7 @@ public final class JudgementReport {
                 json.text("decrypted", genuine.decrypted()).text("keyId", genuine.keyId());
                 answer(json, genuine.success());
             }
-            case Judgement.Refused refused -> {
+            case VerificationResult.Refused refused -> {
                 List<Finding> findings = new ArrayList<>(findOtherEndpoints(request, provider, others));
                 findings.addAll(provider.explain(request, at));
                 json.raw("valid", "false")
@@ -64,7 +64,7 @@ public final class JudgementReport {
                 json.text("decrypted", "");
                 answer(json, refused.answer());
             }
-            case Judgement.NeedsConfirmation hint -> {
+            case VerificationResult.NeedsConfirmation hint -> {
                 json.raw("valid", "null")
                         .text("reason", Reason.NEEDS_CONFIRMATION.code())
                         .text("detail", "the notification must be confirmed by querying the provider");
@@ -72,7 +72,7 @@ public final class JudgementReport {
                 json.text("decrypted", "");
                 answer(json, hint.answer());
             }
-            case Judgement.Handshake handshake -> {
+            case VerificationResult.Handshake handshake -> {
                 json.raw("valid", "true").text("reason", "").text("detail", "handshake");
                 events(json, List.of(), provider);
                 json.text("decrypted", "");
@@ -85,7 +85,8 @@ public final class JudgementReport {
     private static List<Finding> findOtherEndpoints(
             RawRequest request, BoundProvider addressed, Map<String, BoundProvider> others) {
         return others.entrySet().stream()
-                .filter(other -> other.getValue().judge(request, Optional.empty()) instanceof Judgement.Genuine)
+                .filter(other ->
+                        other.getValue().judge(request, Optional.empty()) instanceof VerificationResult.Genuine)
                 .map(other -> acceptedElsewhere(addressed, other.getKey(), other.getValue()))
                 .toList();
     }
@@ -168,7 +169,7 @@ public final class JudgementReport {
                 .end();
     }
 
-    private static void answer(Json json, Answer answer) {
+    private static void answer(Json json, CallbackResponse answer) {
         json.raw(
                 "ack",
                 new Json()
