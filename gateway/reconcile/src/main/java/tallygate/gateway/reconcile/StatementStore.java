@@ -22,6 +22,9 @@ import tallygate.gateway.task.TaskId;
 
 /** Stores statements, match results and certificates. The pool holds the bookings that no statement lists yet. */
 public interface StatementStore {
+    /** Ends the reference of a movement that two files give different orders. */
+    String OF_TWO_FILES = " files";
+
     /** @param sha256 of the file as uploaded */
     record NewFile(
             String source,

@@ -68,7 +68,8 @@ public final class LedgerMonitor {
             LedgerCheckStore.Page page = store.check(scan, cursor, Period.ALWAYS);
             page.differences().stream()
                     .filter(LedgerCheckStore.Difference::isDamage)
-                    .forEach(difference -> discrepancies.open(LedgerFindings.differs(difference)));
+                    .forEach(difference -> discrepancies.open(
+                            LedgerFindings.differs(difference.payment(), difference.order(), difference.details())));
             Duration rest =
                     Duration.ofNanos(Math.min((runtime.nanos().getAsLong() - began) * REST_FACTOR, REST_MAX.toNanos()));
             Duration pause = page.isLast() && rest.compareTo(INTERVAL) < 0 ? INTERVAL : rest;

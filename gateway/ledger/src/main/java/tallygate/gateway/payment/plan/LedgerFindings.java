@@ -17,7 +17,6 @@ import tallygate.gateway.ledger.OrderReference;
 import tallygate.gateway.ledger.Report;
 import tallygate.gateway.payment.OpenGap;
 import tallygate.gateway.payment.PaymentTask;
-import tallygate.gateway.payment.query.LedgerCheckStore;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.TaskId;
@@ -295,14 +294,11 @@ public final class LedgerFindings {
         return reference.substring(0, Math.max(0, reference.indexOf(' ')));
     }
 
-    public static DiscrepancyFinding differs(LedgerCheckStore.Difference difference) {
-        List<Sentence> details = difference.details();
+    public static DiscrepancyFinding differs(String payment, String order, List<Sentence> details) {
         Sentence detail = Sentence.of(
-                "check.differs",
-                difference.payment(),
-                Sentence.clauses(details.subList(0, Math.min(details.size(), NAMED_MAX))));
-        return DiscrepancyFinding.of(DIFFERS, accountOf(difference.payment()), difference.payment(), FOUND_BY, detail)
-                .aboutOrder(difference.order());
+                "check.differs", payment, Sentence.clauses(details.subList(0, Math.min(details.size(), NAMED_MAX))));
+        return DiscrepancyFinding.of(DIFFERS, accountOf(payment), payment, FOUND_BY, detail)
+                .aboutOrder(order);
     }
 
     /** The account of a payment's key. A damaged key stands for itself. */

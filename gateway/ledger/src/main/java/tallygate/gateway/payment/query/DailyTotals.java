@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Sums the ledger by day, account and currency. */
 public final class DailyTotals {
@@ -19,13 +20,18 @@ public final class DailyTotals {
 
     /** Days without entries have no line. */
     public static List<Line> of(LedgerStore ledger, LedgerStore.Filter filter, ZoneId zone) {
+        return of(days -> ledger.sums(days, filter.isTest()), filter, zone);
+    }
+
+    static List<Line> of(
+            Function<List<Period>, Map<Period, List<LedgerStore.Sum>>> ledger, LedgerStore.Filter filter, ZoneId zone) {
         List<Period> days = LocalDate.ofInstant(filter.from(), zone)
                 .datesUntil(
                         LocalDate.ofInstant(filter.until().minusMillis(1), zone).plusDays(1))
                 .map(day -> Period.ofDay(day, zone))
                 .toList();
         List<Line> lines = new ArrayList<>();
-        ledger.sums(days, filter.isTest()).forEach((period, sums) -> {
+        ledger.apply(days).forEach((period, sums) -> {
             LocalDate day = LocalDate.ofInstant(period.from(), zone);
             Map<Line, Line> ofDay = new TreeMap<>(BY_ACCOUNT);
             for (LedgerStore.Sum sum : sums) {

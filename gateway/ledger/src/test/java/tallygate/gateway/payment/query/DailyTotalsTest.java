@@ -2,7 +2,6 @@ package tallygate.gateway.payment.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -16,19 +15,14 @@ import tallygate.gateway.ledger.Money;
 
 class DailyTotalsTest {
     /** Sums any period of a ledger that collects one cent every minute. */
-    private static final LedgerStore CENT_PER_MINUTE = (LedgerStore) Proxy.newProxyInstance(
-            LedgerStore.class.getClassLoader(), new Class<?>[] {LedgerStore.class}, (_, _, arguments) -> {
-                Map<Period, List<LedgerStore.Sum>> sums = new LinkedHashMap<>();
-                for (Object day : (List<?>) arguments[0]) {
-                    var period = (Period) day;
-                    long minutes =
-                            Duration.between(period.from(), period.until()).toMinutes();
-                    sums.put(
-                            period,
-                            List.of(new LedgerStore.Sum("shop", EffectKind.PAID, new Money(minutes, "EUR"), minutes)));
-                }
-                return sums;
-            });
+    private static Map<Period, List<LedgerStore.Sum>> centPerMinute(List<Period> periods) {
+        Map<Period, List<LedgerStore.Sum>> sums = new LinkedHashMap<>();
+        for (Period period : periods) {
+            long minutes = Duration.between(period.from(), period.until()).toMinutes();
+            sums.put(period, List.of(new LedgerStore.Sum("shop", EffectKind.PAID, new Money(minutes, "EUR"), minutes)));
+        }
+        return sums;
+    }
 
     @ParameterizedTest
     @CsvSource({
@@ -44,7 +38,7 @@ class DailyTotalsTest {
                 List.of(),
                 "",
                 false);
-        assertThat(DailyTotals.of(CENT_PER_MINUTE, threeDays, zone))
+        assertThat(DailyTotals.of(DailyTotalsTest::centPerMinute, threeDays, zone))
                 .extracting(line -> line.sums().collected())
                 .containsExactly(1440L, minutes, 1440L);
     }

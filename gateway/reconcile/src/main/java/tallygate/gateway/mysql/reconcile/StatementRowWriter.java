@@ -24,9 +24,9 @@ import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StatementStore.StoredFile;
 import tallygate.gateway.reconcile.StoredStatementRow;
-import tallygate.gateway.reconcile.run.MovementRules;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.SameMovement;
@@ -154,7 +154,7 @@ final class StatementRowWriter {
                             DiscrepancyFinding.of(
                                             DiscrepancyKind.ORDER_CONFLICT.code(),
                                             source,
-                                            effect + MovementRules.OF_TWO_FILES,
+                                            effect + StatementStore.OF_TWO_FILES,
                                             "import",
                                             Sentence.of(
                                                     "finding.files-disagree",

@@ -15,9 +15,6 @@ import tallygate.gateway.task.TaskIds;
 
 /** The rules of the discrepancies whose reference is a movement, which need no statement to see that they are gone. */
 public final class MovementRules {
-    /** Ends the reference of a movement that two files give different orders. */
-    public static final String OF_TWO_FILES = " files";
-
     private final StatementStore ledger;
 
     private MovementRules(StatementStore ledger) {
@@ -82,10 +79,11 @@ public final class MovementRules {
 
     private Verdict filesDisagree(DiscrepancyRow open) {
         DiscrepancyFinding finding = open.finding();
-        if (!finding.reference().endsWith(OF_TWO_FILES)) {
+        if (!finding.reference().endsWith(StatementStore.OF_TWO_FILES)) {
             return Verdict.UNKNOWN;
         }
-        String effect = finding.reference().substring(0, finding.reference().length() - OF_TWO_FILES.length());
+        String effect =
+                finding.reference().substring(0, finding.reference().length() - StatementStore.OF_TWO_FILES.length());
         return Verdict.goneIf(
                 ledger.byEffects(finding.source(), List.of(effect)).values().stream()
                         .anyMatch(local -> local.bizId().equals(finding.bizId())),
