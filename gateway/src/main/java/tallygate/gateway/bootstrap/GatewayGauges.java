@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.BooleanSupplier;
 import tallygate.callback.handler.ResultTokens;
-import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.database.MySqlStores;
 import tallygate.gateway.node.DatabaseHealth;
 import tallygate.gateway.node.NodeMembership;
 import tallygate.gateway.node.ProcessInfo;

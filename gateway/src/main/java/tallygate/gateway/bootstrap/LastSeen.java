@@ -9,9 +9,9 @@ import java.time.DateTimeException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.gateway.database.RestoreEvidence;
+import tallygate.gateway.database.RestoreEvidence.Seen;
 import tallygate.gateway.json.PlainJson;
-import tallygate.gateway.mysql.RestoreEvidence;
-import tallygate.gateway.mysql.RestoreEvidence.Seen;
 
 /** Remembers the database's newest rows in the data folder, so that the next start notices a restored snapshot. */
 final class LastSeen {

@@ -11,7 +11,7 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.RouteConfig;
 import tallygate.gateway.bootstrap.factory.ConfiguredBookingContext;
 import tallygate.gateway.bootstrap.factory.SelectionFactory;
-import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.database.MySqlStores;
 import tallygate.gateway.payment.delivery.DeliveryPreparer;
 import tallygate.gateway.payment.delivery.PreparingHandler;
 import tallygate.gateway.payment.delivery.ProviderAmounts;

@@ -10,12 +10,12 @@ import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.audit.Actor;
-import tallygate.gateway.mysql.MySqlStores;
-import tallygate.gateway.mysql.task.RestoredLanes;
+import tallygate.gateway.database.MySqlStores;
 import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.runtime.StoreException;
+import tallygate.gateway.task.store.RestoredLanes;
 import tallygate.gateway.task.work.LaneStore;
 
 /**

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tallygate.blackbox.BackedUpServer.Kind;
 import tallygate.deploy.Deployment.Said;
-import tallygate.gateway.mysql.AgedInstallation;
+import tallygate.gateway.database.AgedInstallation;
 import tallygate.imitation.StripeCallback;
 
 /** A year-old installation in production mode is upgraded during a dump, works, is restored from that dump, and starts again. */

@@ -1,8 +1,8 @@
 package tallygate.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static tallygate.gateway.mysql.RootSql.execute;
-import static tallygate.gateway.mysql.RootSql.query;
+import static tallygate.gateway.database.RootSql.execute;
+import static tallygate.gateway.database.RootSql.query;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.deploy.Deployment;
-import tallygate.gateway.mysql.AgedInstallation;
-import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.database.AgedInstallation;
+import tallygate.gateway.database.MySqlStores;
 
 /** The rounds of Compose's service {@code backup}, on a real server. {@code .ci/docker} runs it in its container. */
 @Tag("slow")

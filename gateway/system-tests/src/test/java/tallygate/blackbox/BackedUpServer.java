@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import tallygate.deploy.Deployment;
+import tallygate.gateway.database.TestDatabases;
+import tallygate.gateway.database.TestDatabases.TestDatabase;
 import tallygate.gateway.embedded.TestServers;
-import tallygate.gateway.mysql.TestDatabases;
-import tallygate.gateway.mysql.TestDatabases.TestDatabase;
-import tallygate.gateway.mysql.jdbc.DatabaseSettings;
-import tallygate.gateway.mysql.schema.OwnTables;
+import tallygate.gateway.jdbc.DatabaseSettings;
+import tallygate.gateway.schema.OwnTables;
 import tallygate.project.MySqlProgram;
 import tallygate.project.Repository;
 

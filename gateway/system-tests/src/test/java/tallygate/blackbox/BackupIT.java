@@ -2,8 +2,8 @@ package tallygate.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static tallygate.gateway.mysql.RootSql.execute;
-import static tallygate.gateway.mysql.RootSql.query;
+import static tallygate.gateway.database.RootSql.execute;
+import static tallygate.gateway.database.RootSql.query;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,9 +24,9 @@ import tallygate.blackbox.BackedUpServer.Kind;
 import tallygate.deploy.Deployment;
 import tallygate.deploy.Deployment.Said;
 import tallygate.gateway.cli.support.Exit;
-import tallygate.gateway.mysql.AgedInstallation;
-import tallygate.gateway.mysql.MySqlStores;
-import tallygate.gateway.mysql.TestDatabases.TestDatabase;
+import tallygate.gateway.database.AgedInstallation;
+import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.TestDatabases.TestDatabase;
 import tallygate.imitation.StripeCallback;
 import tallygate.imitation.StripeCheckout;
 import tallygate.project.Repository;

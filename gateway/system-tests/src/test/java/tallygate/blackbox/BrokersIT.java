@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.RedisClient;
 import tallygate.brokers.RabbitServer;
 import tallygate.brokers.RedisServer;
-import tallygate.gateway.mysql.TestDatabases;
-import tallygate.gateway.mysql.TestDatabases.TestDatabase;
+import tallygate.gateway.database.TestDatabases;
+import tallygate.gateway.database.TestDatabases.TestDatabase;
 
 /** Delivers callbacks through the packaged gateway and a real broker. The consumer's result completes each task. */
 @Tag("full")

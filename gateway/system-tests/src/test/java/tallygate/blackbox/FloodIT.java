@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.blackbox.Attackers.Hold;
-import tallygate.gateway.mysql.TestDatabases;
-import tallygate.gateway.mysql.TestDatabases.TestDatabase;
+import tallygate.gateway.database.TestDatabases;
+import tallygate.gateway.database.TestDatabases.TestDatabase;
 
 /**
  * Floods a packaged gateway over loopback sockets. Genuine callbacks sent meanwhile must be acknowledged on their first

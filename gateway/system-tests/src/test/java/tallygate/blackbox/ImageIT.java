@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.deploy.Deployment;
 import tallygate.deploy.Deployment.Said;
-import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.database.TestDatabases;
 import tallygate.project.Repository;
 import tallygate.project.TestPorts;
 

@@ -25,9 +25,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tallygate.gateway.mysql.RootSql;
-import tallygate.gateway.mysql.TestDatabases;
-import tallygate.gateway.mysql.TestDatabases.TestDatabase;
+import tallygate.gateway.database.RootSql;
+import tallygate.gateway.database.TestDatabases;
+import tallygate.gateway.database.TestDatabases.TestDatabase;
 
 /** Several gateways take Stripe Checkout payments: on a three-node cluster whose primary is killed, and on one server. */
 @Tag("nightly")

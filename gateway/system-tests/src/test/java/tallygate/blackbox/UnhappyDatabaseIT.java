@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.blackbox.DatabaseGate.State;
-import tallygate.gateway.mysql.TestDatabases;
-import tallygate.gateway.mysql.TestDatabases.TestDatabase;
+import tallygate.gateway.database.TestDatabases;
+import tallygate.gateway.database.TestDatabases.TestDatabase;
 
 /** Under each kind of database fault, the gateway acknowledges only what is stored, loses nothing and recovers by itself. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

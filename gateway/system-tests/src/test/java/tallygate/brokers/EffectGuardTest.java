@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.guard.EffectGuard;
 import tallygate.callback.guard.Once;
-import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.database.TestDatabases;
 
 /** The guard commits key and effect in one transaction on a real database. */
 class EffectGuardTest {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.callback.participant.Guard;
-import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.database.TestDatabases;
 import tallygate.project.Repository;
 
 /** Runs the manual's participant without Spring on a real database. */

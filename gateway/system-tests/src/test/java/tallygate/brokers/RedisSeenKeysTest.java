@@ -21,7 +21,7 @@ import redis.clients.jedis.RedisClient;
 import tallygate.callback.guard.EffectGuard;
 import tallygate.callback.guard.Once;
 import tallygate.callback.guard.RedisSeenKeys;
-import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.database.TestDatabases;
 
 /** A real Redis in front of the unique index of a real database. */
 @Tag("slow")

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.blackbox.RunningGateway;
 import tallygate.blackbox.Sender;
-import tallygate.gateway.mysql.payment.LedgerDifferences;
+import tallygate.gateway.payment.store.LedgerDifferences;
 
 /** The database's clock, which decides due times and leases, jumps. */
 @Tag("nightly")

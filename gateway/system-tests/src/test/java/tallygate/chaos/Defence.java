@@ -14,7 +14,7 @@ public enum Defence {
                     + ".<Insertion>map(task -> new Insertion.Fresh(task.id())).toList();"),
     LEASE_FENCING(
             "I3",
-            "gateway/core:gateway/mysql/task/WorkSql",
+            "gateway/core:gateway/task/store/WorkSql",
             "         WHERE status = {task.processing} AND (id, lease_epoch) IN ((…), (0, 0))\n"
                     + "        \"\"\", \"(?, ?)\");\n\n"
                     + "    /**\n     * All transitions",
@@ -29,7 +29,7 @@ public enum Defence {
             "brought.isEmpty() ? task.eventId() : brought) + \"-\" + System.nanoTime();"),
     AUDIT_IN_THE_SAME_TRANSACTION(
             "I4",
-            "gateway/core:gateway/mysql/taskadmin/MySqlAdminStore",
+            "gateway/core:gateway/task/store/MySqlAdminStore",
             "        AuditSql.write(session, actor, new AuditSql.Entry(action, \"task\", id.toString(), before.line(),"
                     + " line, reason));",
             "        try { AuditSql.write(session, actor, new AuditSql.Entry(action, \"task\", id.toString(),"

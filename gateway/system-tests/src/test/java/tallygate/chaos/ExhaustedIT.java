@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tallygate.blackbox.Kill;
 import tallygate.blackbox.RunningGateway;
 import tallygate.blackbox.Sender;
-import tallygate.gateway.mysql.payment.LedgerDifferences;
+import tallygate.gateway.payment.store.LedgerDifferences;
 
 /** A node runs out of heap or threads. Every acknowledged callback must still be delivered. */
 @Tag("nightly")

@@ -23,7 +23,7 @@ import tallygate.blackbox.DatabaseGate;
 import tallygate.blackbox.ProviderApi;
 import tallygate.blackbox.RunningGateway;
 import tallygate.blackbox.Sender;
-import tallygate.gateway.mysql.payment.LedgerDifferences;
+import tallygate.gateway.payment.store.LedgerDifferences;
 import tallygate.imitation.StripeCallback;
 
 /** The primary crashes with rows that its replica never received, and the replica is promoted. The missing events must be recovered. */

@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import tallygate.blackbox.DatabaseGate.State;
 import tallygate.blackbox.Kill;
 import tallygate.blackbox.RunningGateway;
-import tallygate.gateway.mysql.FaultProxy.Cut;
+import tallygate.gateway.database.FaultProxy.Cut;
 
 /** The faults that can be injected, each with its repair. Only faults of different components overlap. */
 enum Fault {

@@ -26,8 +26,8 @@ import tallygate.blackbox.RunningGateway;
 import tallygate.blackbox.Sender;
 import tallygate.callback.guard.EffectGuard;
 import tallygate.defences.Safeguard;
-import tallygate.gateway.mysql.FaultProxy;
-import tallygate.gateway.mysql.payment.LedgerDifferences;
+import tallygate.gateway.database.FaultProxy;
+import tallygate.gateway.payment.store.LedgerDifferences;
 import tallygate.imitation.StripeCallback;
 
 /**

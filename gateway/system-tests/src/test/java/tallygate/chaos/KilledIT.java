@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tallygate.blackbox.Kill;
 import tallygate.blackbox.RunningGateway;
 import tallygate.blackbox.Sender;
-import tallygate.gateway.mysql.FaultProxy;
-import tallygate.gateway.mysql.payment.LedgerDifferences;
+import tallygate.gateway.database.FaultProxy;
+import tallygate.gateway.payment.store.LedgerDifferences;
 
 /** Kills a packaged gateway at chosen points: during a callback, and whenever one particular task is delivered. */
 @Tag("nightly")

@@ -25,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.blackbox.RunningGateway;
 import tallygate.blackbox.Sender;
-import tallygate.gateway.mysql.payment.LedgerDifferences;
+import tallygate.gateway.payment.store.LedgerDifferences;
 
 /** Simulates a power cut under the database while callbacks arrive, then starts a second server on the same disk. */
 @Tag("nightly")

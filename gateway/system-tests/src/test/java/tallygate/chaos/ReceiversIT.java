@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import tallygate.blackbox.DatabaseGate;
 import tallygate.blackbox.RunningGateway;
 import tallygate.blackbox.Sender;
-import tallygate.gateway.mysql.payment.LedgerDifferences;
+import tallygate.gateway.payment.store.LedgerDifferences;
 
 /** The receiver fails in every way that HTTP allows. The gateway retries with the same idempotency key, so each effect is applied once. */
 @Tag("nightly")

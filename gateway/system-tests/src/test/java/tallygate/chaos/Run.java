@@ -20,7 +20,7 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.blackbox.RunningGateway;
-import tallygate.gateway.mysql.payment.LedgerDifferences;
+import tallygate.gateway.payment.store.LedgerDifferences;
 
 /** One chaos run: a fault-free start, the faults, a wait until all work has finished, and the collection of the {@link Evidence}. */
 final class Run implements AutoCloseable {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import tallygate.blackbox.DatabaseGate;
 import tallygate.blackbox.RunningGateway;
 import tallygate.blackbox.SmallDisk;
-import tallygate.gateway.mysql.FaultProxy;
+import tallygate.gateway.database.FaultProxy;
 
 /** Packaged nodes, their database and the merchant's service, with a fault injection point on every link. Closing it ends them all. */
 final class World implements AutoCloseable {

@@ -134,7 +134,7 @@ public enum Safeguard {
             "return reveal;",
             "config.value.ValuesTest#aSecretNeverPrints"),
     BOUND_SQL_PARAMETERS(
-            "gateway/admin:gateway/mysql/operations/TaskIndexScan",
+            "gateway/admin:gateway/operations/TaskIndexScan",
             "filter.endpoint().ifPresent(endpoint -> add.accept(\" AND t.endpoint = ?\", endpoint));",
             "filter.endpoint().ifPresent(endpoint -> add.accept(\" AND ? = '' AND t.endpoint = '\" + endpoint + \"'\","
                     + " \"\"));",
@@ -180,12 +180,12 @@ public enum Safeguard {
             "return revokedAt.isEmpty() && now != null;",
             "gateway.admin.RoleMatrixTest#tokensExpire"),
     PAYLOAD_ENCRYPTION(
-            "gateway/core:gateway/mysql/encryption/PayloadCipher",
+            "gateway/core:gateway/encryption/PayloadCipher",
             "return new Ciphertext(key.id(), Gcm.encrypt(key.secret(), plain, aad));",
             "return new Ciphertext(0 * key.id(), plain);",
             "gateway.mysql.EncryptedPayloadTest#encryptsAllPayloadColumnsAndReadsThemBack"),
     CIPHERTEXT_ROW_BINDING(
-            "gateway/core:gateway/mysql/encryption/Gcm",
+            "gateway/core:gateway/encryption/Gcm",
             "        cipher.updateAAD(aad);\n",
             "",
             "gateway.mysql.EncryptedPayloadTest#parksTaskWithSwappedCiphertext"),
@@ -328,12 +328,12 @@ public enum Safeguard {
             "if (user.lockedUntil().map(now::equals).orElse(false))",
             "gateway.admin.console.ConsoleAccessTest#lockoutGrowsWithEachFailure"),
     SECOND_USER_APPROVAL(
-            "gateway/admin:gateway/mysql/approval/MySqlApprovalStore",
+            "gateway/admin:gateway/approval/MySqlApprovalStore",
             "if (isRequired && isApproved && isRequestedBy(session, open, actor))",
             "if (isApproved && open.requestedBy().isEmpty())",
             "gateway.admin.console.ConsoleAccessTest#resendNeedsAnotherUsersApproval"),
     AUDIT_ROW_HASH(
-            "gateway/platform:gateway/mysql/audit/MySqlAuditChainStore",
+            "gateway/platform:gateway/audit/MySqlAuditChainStore",
             "boolean isIntact = Arrays.equals(link.own(), link.digest(last, expected));",
             "boolean isIntact = link.own().length > 0;",
             "gateway.mysql.audit.AuditChainTest#locatesEachKindOfTampering");

@@ -12,7 +12,7 @@ import tallygate.gateway.ingest.keys.KeyTrial.Signed;
 import tallygate.gateway.ingest.keys.KeyTrial.SignedPage;
 import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentList;
-import tallygate.gateway.payment.query.LedgerStore.Cursor;
+import tallygate.gateway.payment.store.LedgerStore.Cursor;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 

@@ -12,8 +12,8 @@ import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertManager;
 import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.ledger.Money;
-import tallygate.gateway.task.work.BackoffStore;
-import tallygate.gateway.task.work.BackoffStore.Amount;
+import tallygate.gateway.task.store.BackoffStore;
+import tallygate.gateway.task.store.BackoffStore.Amount;
 import tallygate.gateway.text.ErrorText;
 
 /** Tells the open alerts about a route how many orders and how much live money it has not delivered. Reads nothing while there are none. */

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Logger;
-import tallygate.gateway.mysql.jdbc.DatabaseSettings;
+import tallygate.gateway.jdbc.DatabaseSettings;
 
 /** One clock for the JVM and the database. {@code UTC_TIMESTAMP} follows a session's {@code SET timestamp}. */
 public final class SteppedClock extends Clock implements AutoCloseable {

@@ -1,7 +1,7 @@
 package tallygate.gateway.admin;
 
 import java.time.Instant;
-import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.database.TestDatabases;
 
 /** The management side with an identity provider, sharing one clock. */
 final class OidcFixture implements AutoCloseable {

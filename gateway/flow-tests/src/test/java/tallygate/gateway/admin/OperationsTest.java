@@ -19,24 +19,24 @@ import tallygate.callback.FailedCall;
 import tallygate.callback.Sentence;
 import tallygate.gateway.admin.api.TaskView;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.TestDatabases;
+import tallygate.gateway.encryption.WrappingKeys;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.Role;
-import tallygate.gateway.mysql.MySqlStores;
-import tallygate.gateway.mysql.TestDatabases;
-import tallygate.gateway.mysql.encryption.WrappingKeys;
 import tallygate.gateway.node.LaneReading;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.operations.BulkRetryRunner;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.operations.OperatorAction.ErasePayload;
 import tallygate.gateway.operations.OperatorAction.ReencryptPayloads;
+import tallygate.gateway.operations.RetentionStore;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskState;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
-import tallygate.gateway.task.admin.RetentionStore;
 import tallygate.gateway.task.work.TaskTransition;
 
 /** Replay, search, stored responses and the overview's diagnosis. */

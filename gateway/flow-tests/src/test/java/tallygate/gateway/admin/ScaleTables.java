@@ -2,7 +2,7 @@ package tallygate.gateway.admin;
 
 import java.util.List;
 import java.util.stream.Stream;
-import tallygate.gateway.mysql.Numbers;
+import tallygate.gateway.database.Numbers;
 
 /**
  * A year of callbacks, one every few seconds, by INSERT … SELECT over numbers: five routes, 1 % failed of nine causes,

@@ -18,8 +18,8 @@ import tallygate.callback.Sentence;
 import tallygate.gateway.admin.AdminRig;
 import tallygate.gateway.admin.Browser;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.identity.Role;
-import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.task.TaskId;
 
 /** Bulk retries: planning, canary stages, approval and takeover by another node. */

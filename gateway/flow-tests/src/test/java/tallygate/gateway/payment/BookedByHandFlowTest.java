@@ -22,12 +22,12 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
-import tallygate.gateway.mysql.payment.LedgerDifferences;
-import tallygate.gateway.mysql.schema.MigrationScript;
-import tallygate.gateway.mysql.schema.MigrationStatement;
 import tallygate.gateway.operations.AdjustmentTasks;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction;
+import tallygate.gateway.payment.store.LedgerDifferences;
+import tallygate.gateway.schema.MigrationScript;
+import tallygate.gateway.schema.MigrationStatement;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.project.Repository;
 

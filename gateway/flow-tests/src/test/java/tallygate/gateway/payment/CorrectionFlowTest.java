@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tallygate.gateway.mysql.payment.LedgerDifferences;
 import tallygate.gateway.payment.plan.LedgerFindings;
+import tallygate.gateway.payment.store.LedgerDifferences;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.StubReceiver.Reply;
-import tallygate.gateway.task.work.BackoffStore;
+import tallygate.gateway.task.store.BackoffStore;
 
 /** Operators' corrections, from the command to the receiver. */
 @Tag("slow")

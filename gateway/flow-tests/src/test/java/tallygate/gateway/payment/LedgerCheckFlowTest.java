@@ -22,20 +22,20 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.gateway.database.Numbers;
+import tallygate.gateway.discrepancy.store.MySqlDiscrepancyStore;
+import tallygate.gateway.jdbc.ConnectionFactory;
+import tallygate.gateway.jdbc.DedicatedConnection;
 import tallygate.gateway.json.PlainJson;
-import tallygate.gateway.mysql.Numbers;
-import tallygate.gateway.mysql.discrepancy.MySqlDiscrepancyStore;
-import tallygate.gateway.mysql.jdbc.ConnectionFactory;
-import tallygate.gateway.mysql.jdbc.DedicatedConnection;
-import tallygate.gateway.mysql.payment.LedgerDifferences;
-import tallygate.gateway.mysql.payment.MySqlLedgerCheckStore;
+import tallygate.gateway.operations.RetentionStore;
 import tallygate.gateway.payment.query.Period;
 import tallygate.gateway.payment.query.VerifyCursor;
+import tallygate.gateway.payment.store.LedgerDifferences;
+import tallygate.gateway.payment.store.MySqlLedgerCheckStore;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
-import tallygate.gateway.task.admin.RetentionStore;
 
 /** Damage to the ledger's tables is found, named and repaired. */
 @Tag("slow")

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.callback.guard.EffectGuard;
-import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.stepped.SteppedGateway;
 
 /** A local handler also gets what no webhook brings: corrections, recovered payments, submitted tasks and resends. */

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.audit.Actor;
-import tallygate.gateway.mysql.payment.LedgerDifferences;
 import tallygate.gateway.operations.ApprovalStore;
+import tallygate.gateway.payment.store.LedgerDifferences;
 import tallygate.gateway.stepped.SteppedGateway;
 
 /** No rebuild makes right books wrong. Order A has paid 100.00 and got 15.00 back; the dump is from before that refund. */

@@ -29,14 +29,14 @@ import tallygate.gateway.alert.AlertMessage;
 import tallygate.gateway.alert.AlertText;
 import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.alert.PastedAdvice;
+import tallygate.gateway.database.TestDatabases;
+import tallygate.gateway.database.TestDatabases.TestDatabase;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.identity.Role;
-import tallygate.gateway.mysql.TestDatabases;
-import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 import tallygate.project.Repository;
 
 /**

@@ -7,8 +7,8 @@ import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
-import tallygate.gateway.mysql.TestDatabases;
 
 /**
  * After a test of {@link KindTable} has passed, checks that the product raised the kinds listed for it, and renders

@@ -35,8 +35,8 @@ import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.ProviderLoader;
 import tallygate.gateway.bootstrap.factory.SagaDefinitionFactory;
 import tallygate.gateway.cli.TestCommands;
+import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.json.PlainJson;
-import tallygate.gateway.mysql.TestDatabases;
 import tallygate.project.TestPorts;
 
 /**

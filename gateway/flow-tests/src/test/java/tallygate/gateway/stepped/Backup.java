@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import tallygate.gateway.audit.Actor;
-import tallygate.gateway.mysql.MySqlStores;
-import tallygate.gateway.mysql.TestDatabases.TestDatabase;
-import tallygate.gateway.mysql.task.RestoredLanes;
+import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.TestDatabases.TestDatabase;
+import tallygate.gateway.task.store.RestoredLanes;
 import tallygate.gateway.task.work.LaneStore;
 
 /** A copy of an idle gateway's tables, which stands for a dump without binary logs. */

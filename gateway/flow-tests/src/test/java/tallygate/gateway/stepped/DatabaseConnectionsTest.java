@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.admin.Management;
-import tallygate.gateway.mysql.RootSql;
-import tallygate.gateway.mysql.TestDatabases;
-import tallygate.gateway.mysql.TestDatabases.TestDatabase;
-import tallygate.gateway.mysql.jdbc.DatabaseSettings;
+import tallygate.gateway.database.RootSql;
+import tallygate.gateway.database.TestDatabases;
+import tallygate.gateway.database.TestDatabases.TestDatabase;
+import tallygate.gateway.jdbc.DatabaseSettings;
 import tallygate.project.Repository;
 
 @Tag("mysql")

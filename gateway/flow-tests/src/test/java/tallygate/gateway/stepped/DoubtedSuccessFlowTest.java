@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tallygate.gateway.mysql.RootSql;
+import tallygate.gateway.database.RootSql;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.gateway.stepped.movein.Adyen;
 import tallygate.gateway.stepped.movein.Provider;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.ShopReason;
-import tallygate.gateway.mysql.RootSql;
+import tallygate.gateway.database.RootSql;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 

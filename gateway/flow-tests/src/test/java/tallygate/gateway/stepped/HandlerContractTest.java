@@ -25,7 +25,7 @@ import tallygate.callback.receiver.DeliveryRefusedException;
 import tallygate.callback.receiver.Envelope;
 import tallygate.callback.receiver.HandlerContext;
 import tallygate.callback.receiver.TestDelivery;
-import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.database.TestDatabases;
 
 /** A handler gets the same transaction and data source from the gateway and from {@link TestDelivery}. */
 @Tag("slow")

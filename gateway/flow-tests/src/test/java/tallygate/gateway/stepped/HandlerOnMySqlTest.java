@@ -2,7 +2,7 @@ package tallygate.gateway.stepped;
 
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
-import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.database.TestDatabases;
 
 @Tag("full")
 @Tag("mysql")

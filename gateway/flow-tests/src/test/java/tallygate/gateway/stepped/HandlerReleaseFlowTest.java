@@ -17,8 +17,8 @@ import tallygate.callback.receiver.CallbackHandler;
 import tallygate.callback.receiver.Envelope;
 import tallygate.callback.receiver.HandlerContext;
 import tallygate.gateway.admin.Management;
+import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.local.TestJars;
-import tallygate.gateway.mysql.TestDatabases;
 
 /** What the user is told about a faulty release of a local handler. */
 @Tag("slow")

@@ -35,7 +35,7 @@ import tallygate.callback.receiver.Envelope;
 import tallygate.callback.receiver.HandlerContext;
 import tallygate.callback.receiver.Receiver;
 import tallygate.gateway.admin.Management;
-import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.stepped.ScriptedHandler.Mistake;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.project.TestPorts;

@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tallygate.gateway.mysql.RootSql;
+import tallygate.gateway.database.RootSql;
+import tallygate.gateway.operations.RetentionStore;
 import tallygate.gateway.stepped.SteppedGateway.Response;
-import tallygate.gateway.task.admin.RetentionStore;
 import tallygate.imitation.StripeEvents;
 
 /** A job carries out some actions after they were accepted. Nothing that happens meanwhile cancels one in silence. */

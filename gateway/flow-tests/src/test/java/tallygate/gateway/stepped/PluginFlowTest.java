@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tallygate.gateway.mysql.RootSql;
+import tallygate.gateway.database.RootSql;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.gateway.task.TaskStatus;
 

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tallygate.gateway.mysql.FaultProxy;
-import tallygate.gateway.mysql.FaultProxy.Cut;
-import tallygate.gateway.mysql.TestDatabases;
-import tallygate.gateway.mysql.TestDatabases.TestDatabase;
-import tallygate.gateway.mysql.jdbc.DatabaseSettings;
+import tallygate.gateway.database.FaultProxy;
+import tallygate.gateway.database.FaultProxy.Cut;
+import tallygate.gateway.database.TestDatabases;
+import tallygate.gateway.database.TestDatabases.TestDatabase;
+import tallygate.gateway.jdbc.DatabaseSettings;
 
 /** One connection stops responding, or the database is slow. The pool's own timeout is longer than a test waits. */
 @Tag("full")

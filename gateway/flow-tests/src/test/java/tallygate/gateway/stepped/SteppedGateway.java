@@ -36,12 +36,12 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.admin.Management;
 import tallygate.gateway.cli.TestCommands;
+import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.PaymentRecords;
+import tallygate.gateway.database.TestDatabases;
+import tallygate.gateway.database.TestDatabases.TestDatabase;
+import tallygate.gateway.jdbc.ConnectionFactory;
 import tallygate.gateway.json.PlainJson;
-import tallygate.gateway.mysql.MySqlStores;
-import tallygate.gateway.mysql.PaymentRecords;
-import tallygate.gateway.mysql.TestDatabases;
-import tallygate.gateway.mysql.TestDatabases.TestDatabase;
-import tallygate.gateway.mysql.jdbc.ConnectionFactory;
 import tallygate.imitation.StripeCallback;
 import tallygate.imitation.StripeEvents;
 

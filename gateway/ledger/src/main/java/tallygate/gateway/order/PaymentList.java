@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tallygate.gateway.payment.query.LedgerRow;
-import tallygate.gateway.payment.query.LedgerStore.Cursor;
 import tallygate.gateway.payment.query.SignedKind;
+import tallygate.gateway.payment.store.LedgerStore.Cursor;
 
 /** Reads payments, newest first. Every method may throw {@link tallygate.gateway.runtime.StoreException}. */
 public interface PaymentList {

@@ -10,7 +10,8 @@ import tallygate.callback.Sentence;
 import tallygate.callback.handler.BalanceProbe;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
-import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.payment.query.OrderRecords;
+import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.runtime.StoreException;
 
 /** Stores the questions about orders' balances. Every method may throw {@link StoreException}. */

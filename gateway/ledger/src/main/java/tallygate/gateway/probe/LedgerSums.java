@@ -24,6 +24,7 @@ import tallygate.gateway.ledger.OrderReference;
 import tallygate.gateway.ledger.Position;
 import tallygate.gateway.ledger.Subscriptions;
 import tallygate.gateway.payment.Payment;
+import tallygate.gateway.payment.query.OrderRecords;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;

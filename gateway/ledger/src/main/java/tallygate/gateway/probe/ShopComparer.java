@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.payment.store.LedgerStore;
 
 /** Compares the orders of a period with a shop on request, a part per call, newest first. Thread-safe. */
 public final class ShopComparer {

@@ -11,7 +11,7 @@ import tallygate.callback.Delivery;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.payment.Payment;
-import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;

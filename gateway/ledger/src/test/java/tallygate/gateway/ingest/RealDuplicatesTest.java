@@ -13,10 +13,10 @@ import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tallygate.gateway.database.TestDatabases;
+import tallygate.gateway.database.TestDatabases.TestDatabase;
 import tallygate.gateway.ingest.commit.IntakeRig;
-import tallygate.gateway.mysql.TestDatabases;
-import tallygate.gateway.mysql.TestDatabases.TestDatabase;
-import tallygate.gateway.mysql.task.LaneIds;
+import tallygate.gateway.task.store.LaneIds;
 
 /** Concurrent duplicates on a real database. */
 @Tag("full")

@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.blackbox.DatabaseGate;
 import tallygate.blackbox.DatabaseGate.State;
-import tallygate.gateway.mysql.FaultProxy;
-import tallygate.gateway.mysql.FaultProxy.Cut;
-import tallygate.gateway.mysql.TestDatabases;
-import tallygate.gateway.mysql.TestDatabases.TestDatabase;
+import tallygate.gateway.database.FaultProxy;
+import tallygate.gateway.database.FaultProxy.Cut;
+import tallygate.gateway.database.TestDatabases;
+import tallygate.gateway.database.TestDatabases.TestDatabase;
 
 /** Under database faults nothing is acknowledged wrongly or lost, and recovery is automatic. */
 @Tag("full")

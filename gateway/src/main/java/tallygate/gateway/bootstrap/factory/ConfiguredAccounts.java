@@ -28,7 +28,6 @@ import tallygate.config.StatementConfig;
 import tallygate.gateway.provider.AskableAccounts;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.AgreedFee;
-import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.books.Coverage;
 import tallygate.gateway.reconcile.imports.StatementFetcher;
 import tallygate.gateway.reconcile.recovery.MerchantProofStore;
@@ -38,6 +37,7 @@ import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.ReadOptions;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementFormat;
+import tallygate.gateway.reconcile.store.ReportStore;
 import tallygate.gateway.selection.StuckEntries;
 
 /**

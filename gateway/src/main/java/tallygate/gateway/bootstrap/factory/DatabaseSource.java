@@ -10,12 +10,12 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.HandlerDatabaseConfig;
 import tallygate.config.Loading;
 import tallygate.config.value.Secret;
+import tallygate.gateway.database.MySqlStores;
 import tallygate.gateway.embedded.DataDirLock;
 import tallygate.gateway.embedded.EmbeddedDatabase;
 import tallygate.gateway.embedded.EmbeddedSettings;
 import tallygate.gateway.embedded.Progress;
-import tallygate.gateway.mysql.MySqlStores;
-import tallygate.gateway.mysql.jdbc.DatabaseSettings;
+import tallygate.gateway.jdbc.DatabaseSettings;
 
 /** The database to use: an external server, or an embedded one that starts and stops with this process. */
 public final class DatabaseSource implements AutoCloseable {

@@ -6,7 +6,7 @@ import java.util.Map;
 import javax.crypto.SecretKey;
 import tallygate.config.GatewayConfig;
 import tallygate.config.PrivacyConfig;
-import tallygate.gateway.mysql.encryption.WrappingKeys;
+import tallygate.gateway.encryption.WrappingKeys;
 
 /** Builds payload keys and the audit anchor from the configuration. */
 public final class PrivacyFactory {

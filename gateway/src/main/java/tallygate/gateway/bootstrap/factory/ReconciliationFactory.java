@@ -11,7 +11,7 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.Mode;
 import tallygate.config.RouteConfig;
 import tallygate.gateway.admin.api.ShopComparisonApi;
-import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.database.MySqlStores;
 import tallygate.gateway.probe.BalanceContext;
 import tallygate.gateway.probe.ShopBooks;
 import tallygate.gateway.probe.ShopComparer;

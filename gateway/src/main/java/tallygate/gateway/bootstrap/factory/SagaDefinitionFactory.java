@@ -8,7 +8,7 @@ import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.SagaConfig;
 import tallygate.config.SagaStepConfig;
-import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.database.MySqlStores;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.saga.PaymentFeed;
 import tallygate.gateway.saga.RetryDelays;

@@ -14,9 +14,9 @@ import tallygate.config.RouteConfig;
 import tallygate.config.SagaConfig;
 import tallygate.config.SagaHandlerConfig;
 import tallygate.gateway.saga.PaymentFeed;
-import tallygate.gateway.saga.payment.SagaPaymentStore;
-import tallygate.gateway.saga.payment.SagaPaymentStore.Link;
-import tallygate.gateway.saga.payment.SagaPaymentStore.Recipient;
+import tallygate.gateway.saga.sql.SagaPaymentStore;
+import tallygate.gateway.saga.sql.SagaPaymentStore.Link;
+import tallygate.gateway.saga.sql.SagaPaymentStore.Recipient;
 
 /**
  * Which accounts pay the sagas of which definitions. A saga keeps the accounts that fed it when it started, so pointing

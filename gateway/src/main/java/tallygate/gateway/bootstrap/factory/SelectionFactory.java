@@ -2,7 +2,7 @@ package tallygate.gateway.bootstrap.factory;
 
 import java.util.function.Supplier;
 import tallygate.config.GatewayConfig;
-import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.database.MySqlStores;
 import tallygate.gateway.selection.PaymentSelection;
 import tallygate.gateway.selection.SelectingRoutes;
 import tallygate.gateway.selection.StoredPayments;

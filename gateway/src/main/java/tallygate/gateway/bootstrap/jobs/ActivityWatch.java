@@ -7,7 +7,7 @@ import java.util.Map;
 import tallygate.gateway.discrepancy.DiscrepancyReview;
 import tallygate.gateway.ingest.RejectedPayments;
 import tallygate.gateway.node.NodeStore;
-import tallygate.gateway.payment.check.LedgerMonitor;
+import tallygate.gateway.payment.verify.LedgerMonitor;
 import tallygate.gateway.reconcile.recovery.InquiryJob;
 import tallygate.gateway.reconcile.run.WaitingDaysJob;
 import tallygate.gateway.runtime.IdleBackoff;

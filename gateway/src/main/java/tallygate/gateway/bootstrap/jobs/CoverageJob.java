@@ -9,8 +9,8 @@ import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.bootstrap.factory.ConfiguredAccounts;
 import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.books.Coverage;
+import tallygate.gateway.reconcile.store.ReportStore;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
 

@@ -21,8 +21,8 @@ import tallygate.gateway.ingest.endpoint.Silence;
 import tallygate.gateway.operations.WaitingMoney;
 import tallygate.gateway.task.intake.MissedWebhookStore;
 import tallygate.gateway.task.intake.MissedWebhookStore.Counted;
-import tallygate.gateway.task.work.BackoffStore;
-import tallygate.gateway.task.work.BackoffStore.Amount;
+import tallygate.gateway.task.store.BackoffStore;
+import tallygate.gateway.task.store.BackoffStore.Amount;
 import tallygate.gateway.text.ErrorText;
 
 /**

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
-import tallygate.gateway.mysql.schema.Finding;
+import tallygate.gateway.schema.Finding;
 
 /**
  * Checks the plans of hot queries daily, because tables grow and statistics age. A bad plan only raises an alert:

@@ -7,10 +7,10 @@ import java.util.function.Supplier;
 import tallygate.config.GatewayConfig;
 import tallygate.config.RetentionConfig;
 import tallygate.gateway.history.HistoryStore;
+import tallygate.gateway.operations.RetentionStore;
 import tallygate.gateway.reconcile.recovery.OrderQuestionStore;
 import tallygate.gateway.runtime.Meters;
 import tallygate.gateway.runtime.NextRun;
-import tallygate.gateway.task.admin.RetentionStore;
 import tallygate.gateway.task.intake.RejectedStore;
 
 /**

@@ -29,7 +29,7 @@ import tallygate.config.StatementConfig;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
-import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.database.MySqlStores;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Progress;
 import tallygate.gateway.reconcile.StatementStore.StoredFile;

@@ -11,7 +11,7 @@ import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.OfflineDatabase;
 import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.json.PlainJson;
-import tallygate.gateway.task.intake.TaskImport;
+import tallygate.gateway.operations.TaskImport;
 
 /** Imports tasks from an existing application's task table. */
 @Command(name = "import-tasks", mixinStandardHelpOptions = true)

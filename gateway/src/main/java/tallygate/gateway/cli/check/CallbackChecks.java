@@ -22,7 +22,7 @@ import tallygate.config.key.BilingualText;
 import tallygate.gateway.audit.AuditChainStore;
 import tallygate.gateway.cli.drill.LastDrill;
 import tallygate.gateway.cli.support.OutputChannels;
-import tallygate.gateway.mysql.check.Evidence;
+import tallygate.gateway.database.check.Evidence;
 
 /** The go-live checks for webhooks, retries, backups and auditing. */
 final class CallbackChecks {

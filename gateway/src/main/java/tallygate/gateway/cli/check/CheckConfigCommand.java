@@ -30,12 +30,12 @@ import tallygate.gateway.cli.support.DatabaseReport;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.StoredConflicts;
 import tallygate.gateway.cli.support.Terminal;
+import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.jdbc.DatabaseSettings;
 import tallygate.gateway.local.ClassPathJars;
 import tallygate.gateway.local.HandlerChecks;
-import tallygate.gateway.mysql.MySqlStores;
-import tallygate.gateway.mysql.jdbc.DatabaseSettings;
-import tallygate.gateway.mysql.schema.Finding;
 import tallygate.gateway.runtime.StoreException;
+import tallygate.gateway.schema.Finding;
 
 /** Reports all problems in a configuration without starting anything. */
 @Command(name = "check-config", mixinStandardHelpOptions = true)

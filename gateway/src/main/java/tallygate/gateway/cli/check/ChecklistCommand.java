@@ -24,10 +24,10 @@ import tallygate.gateway.cli.reconcile.ReconcileMixin;
 import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.OfflineDatabase;
+import tallygate.gateway.database.check.Evidence;
 import tallygate.gateway.identity.Role;
 import tallygate.gateway.identity.User;
 import tallygate.gateway.json.PlainJson;
-import tallygate.gateway.mysql.check.Evidence;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.reconcile.imports.StatementFetcher;
 

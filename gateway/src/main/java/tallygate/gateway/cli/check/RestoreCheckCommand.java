@@ -16,8 +16,8 @@ import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.gateway.cli.reconcile.ReconcileMixin;
 import tallygate.gateway.cli.support.Exit;
+import tallygate.gateway.database.check.Restored;
 import tallygate.gateway.json.PlainJson;
-import tallygate.gateway.mysql.check.Restored;
 
 /** Reports which events a restored backup may lack, and how to recover them. */
 @Command(name = "restore-check", mixinStandardHelpOptions = true)

@@ -12,7 +12,7 @@ import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.RouteConfig;
 import tallygate.config.key.BilingualText;
-import tallygate.gateway.mysql.check.Restored;
+import tallygate.gateway.database.check.Restored;
 import tallygate.gateway.task.EffectKeys;
 
 /**

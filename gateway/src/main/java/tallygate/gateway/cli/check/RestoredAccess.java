@@ -6,11 +6,11 @@ import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
 import tallygate.config.text.Messages;
+import tallygate.gateway.admin.store.AdminStores;
 import tallygate.gateway.identity.AccessToken;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.identity.TokenOwnership;
 import tallygate.gateway.identity.User;
-import tallygate.gateway.mysql.admin.AdminStores;
 import tallygate.gateway.privacy.DisplayText;
 
 /** The users who can sign in to a restored database, and the tokens that it accepts. */

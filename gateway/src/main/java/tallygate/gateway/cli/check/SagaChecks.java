@@ -17,7 +17,7 @@ import tallygate.config.SagaStepConfig;
 import tallygate.config.key.BilingualText;
 import tallygate.config.value.DurationText;
 import tallygate.gateway.cli.support.OutputChannels;
-import tallygate.gateway.mysql.check.Evidence;
+import tallygate.gateway.database.check.Evidence;
 
 /** The go-live checks for sagas. Properties of remote participants need an attestation. */
 final class SagaChecks {

@@ -24,12 +24,12 @@ import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Distribution;
 import tallygate.gateway.cli.support.Exit;
+import tallygate.gateway.database.MySqlStores;
 import tallygate.gateway.embedded.DataDirLock;
 import tallygate.gateway.embedded.EmbeddedException;
 import tallygate.gateway.embedded.Trees;
-import tallygate.gateway.mysql.MySqlStores;
-import tallygate.gateway.mysql.schema.Finding;
 import tallygate.gateway.runtime.StoreException;
+import tallygate.gateway.schema.Finding;
 
 /** Runs the fault drill on private processes and a private database. */
 @Command(name = "drill", mixinStandardHelpOptions = true)

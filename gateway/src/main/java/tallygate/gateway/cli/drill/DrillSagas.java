@@ -16,7 +16,7 @@ import tallygate.callback.participant.sample.Mode;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.cli.drill.DrillResults.Invariant;
-import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.database.MySqlStores;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.saga.start.SagaStarter;

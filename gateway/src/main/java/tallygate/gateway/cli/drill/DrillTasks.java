@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.cli.drill.DrillResults.Invariant;
-import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.database.MySqlStores;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;

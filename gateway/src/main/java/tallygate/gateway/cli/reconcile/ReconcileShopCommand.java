@@ -39,7 +39,7 @@ import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.RelativeTime;
 import tallygate.gateway.json.PlainJson;
-import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.privacy.DisplayText;
 import tallygate.gateway.probe.BalanceResult;
 import tallygate.gateway.probe.ComparisonSummary;

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tallygate.gateway.cli.restore.BinlogEvent.Qualified;
-import tallygate.gateway.mysql.schema.OwnTables;
+import tallygate.gateway.schema.OwnTables;
 
 /**
  * Writes the committed changes that binary logs hold for some tables, as SQL. Changes to other tables are left out.

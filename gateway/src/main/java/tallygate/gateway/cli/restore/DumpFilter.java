@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
-import tallygate.gateway.mysql.schema.OwnTables;
+import tallygate.gateway.schema.OwnTables;
 
 /**
  * Copies the sections of some tables from the output of {@code mariadb-dump} or {@code mysqldump}. Both escape line

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import tallygate.gateway.mysql.check.RestoredQueries;
-import tallygate.gateway.mysql.jdbc.SessionSettings;
-import tallygate.gateway.mysql.schema.OwnTables;
-import tallygate.gateway.mysql.task.RestoredLanes;
+import tallygate.gateway.database.check.RestoredQueries;
+import tallygate.gateway.jdbc.SessionSettings;
+import tallygate.gateway.schema.OwnTables;
+import tallygate.gateway.task.store.RestoredLanes;
 
 /**
  * The SQL that replaces Tallygate's tables in a database. It is written in full before any of it runs, so that bad

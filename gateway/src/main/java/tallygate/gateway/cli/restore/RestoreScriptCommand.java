@@ -25,12 +25,12 @@ import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.FileErrors;
 import tallygate.gateway.cli.support.Terminal;
-import tallygate.gateway.mysql.MySqlStores;
-import tallygate.gateway.mysql.jdbc.DatabaseSettings;
-import tallygate.gateway.mysql.schema.Finding;
-import tallygate.gateway.mysql.schema.OwnTables;
+import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.jdbc.DatabaseSettings;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.runtime.StoreException;
+import tallygate.gateway.schema.Finding;
+import tallygate.gateway.schema.OwnTables;
 
 /** Writes a restore script for the configured database, which it does not change. */
 @Command(name = "restore-script", mixinStandardHelpOptions = true)

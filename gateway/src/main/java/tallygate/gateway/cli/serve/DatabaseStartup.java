@@ -21,10 +21,10 @@ import tallygate.gateway.cli.support.DatabaseReport;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.StoredConflicts;
 import tallygate.gateway.cli.support.Terminal;
-import tallygate.gateway.mysql.MySqlStores;
-import tallygate.gateway.mysql.schema.Finding;
-import tallygate.gateway.mysql.schema.OlderNodes;
+import tallygate.gateway.database.MySqlStores;
 import tallygate.gateway.runtime.StoreException;
+import tallygate.gateway.schema.Finding;
+import tallygate.gateway.schema.OlderNodes;
 
 /** Waits for the database, checks and migrates it, then lets the gateway accept webhooks. */
 final class DatabaseStartup {

@@ -23,13 +23,13 @@ import tallygate.gateway.alert.AlertLedger;
 import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.alert.Incident;
 import tallygate.gateway.alert.TrackedIncident;
+import tallygate.gateway.database.InventedDeliveries;
+import tallygate.gateway.database.InventedDeliveries.Delivery;
 import tallygate.gateway.history.EndpointCounts;
 import tallygate.gateway.history.Histogram;
 import tallygate.gateway.history.HistoryStore;
 import tallygate.gateway.history.RouteCounts;
 import tallygate.gateway.history.Traffic;
-import tallygate.gateway.mysql.InventedDeliveries;
-import tallygate.gateway.mysql.InventedDeliveries.Delivery;
 
 /**
  * The demo's invented week of traffic, for the history's charts. Its webhooks announce baskets and move no money. An

@@ -5,8 +5,8 @@ import java.util.List;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Mode;
 import tallygate.config.text.Language;
-import tallygate.gateway.mysql.MySqlStores;
-import tallygate.gateway.mysql.schema.Finding;
+import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.schema.Finding;
 
 /** Runs the database checks and formats their findings. */
 public final class DatabaseReport {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.config.EndpointConfig;
-import tallygate.gateway.mysql.ingest.MySqlAccounts;
+import tallygate.gateway.task.intake.MySqlAccounts;
 
 /**
  * Accounts with unfinished or recent tasks that no endpoint names.

@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.config.GatewayConfig;
 import tallygate.gateway.bootstrap.factory.SagaDefinitionFactory;
-import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.database.MySqlStores;
 
 /** Compares a configuration with what the database holds. It writes nothing, and works before the schema is migrated. */
 public final class StoredConflicts {

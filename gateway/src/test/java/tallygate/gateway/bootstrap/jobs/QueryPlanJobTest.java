@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alerts;
-import tallygate.gateway.mysql.schema.Finding;
 import tallygate.gateway.rendering.Raised;
+import tallygate.gateway.schema.Finding;
 
 class QueryPlanJobTest {
     private static final Finding GOOD = new Finding(Finding.Level.OK, "plan of claim", "range key=k_due", "");

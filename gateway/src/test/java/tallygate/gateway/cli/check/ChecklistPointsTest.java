@@ -17,8 +17,8 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 import tallygate.gateway.audit.AuditChainStore;
 import tallygate.gateway.cli.drill.LastDrill;
-import tallygate.gateway.mysql.check.Evidence;
-import tallygate.gateway.mysql.schema.Finding;
+import tallygate.gateway.database.check.Evidence;
+import tallygate.gateway.schema.Finding;
 
 /** Removing one precondition fails exactly the check that depends on it. */
 public class ChecklistPointsTest {

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.cli.TestCommands;
 import tallygate.gateway.cli.TestCommands.Result;
 import tallygate.gateway.cli.check.ChecklistPointsTest;
+import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.identity.Role;
-import tallygate.gateway.mysql.TestDatabases;
 
 /** The checklist as an operator runs it, on a real database. */
 class ChecklistTest {

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
-import tallygate.gateway.mysql.GatewayStoreRig;
-import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.database.GatewayStoreRig;
+import tallygate.gateway.database.TestDatabases;
 
 class OrphanedAccountsTest {
     private static OrphanedAccounts with(GatewayStoreRig rig, String endpoint) {

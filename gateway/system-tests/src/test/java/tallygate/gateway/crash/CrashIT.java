@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.blackbox.Kill;
 import tallygate.blackbox.RunningGateway;
-import tallygate.gateway.mysql.payment.LedgerDifferences;
+import tallygate.gateway.payment.store.LedgerDifferences;
 
 /**
  * In each round a provider sends 2,000 callbacks and sends again what is not acknowledged, while the gateway is killed twice

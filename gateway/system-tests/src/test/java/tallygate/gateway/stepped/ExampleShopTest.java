@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.audit.Actor;
-import tallygate.gateway.mysql.RootSql;
+import tallygate.gateway.database.RootSql;
 import tallygate.gateway.saga.SagaId;
 import tallygate.project.Repository;
 

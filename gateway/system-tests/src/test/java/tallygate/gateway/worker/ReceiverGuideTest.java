@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.blackbox.DatabaseGate;
 import tallygate.blackbox.Manual;
-import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.StubReceiver;
 import tallygate.gateway.task.EffectKeys;

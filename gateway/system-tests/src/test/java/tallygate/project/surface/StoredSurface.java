@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import tallygate.callback.Cause;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
-import tallygate.gateway.mysql.schema.ReleasedSchema;
 import tallygate.gateway.saga.payment.UndoneSaga;
+import tallygate.gateway.schema.ReleasedSchema;
 import tallygate.gateway.stepped.SteppedGateway;
 
 /**
@@ -45,16 +45,16 @@ final class StoredSurface {
             "ledger.Report$Basis",
             "payment.HandQuestion$Answer",
             "payment.HandQuestion$Outcome",
-            "payment.query.LedgerCheckStore$Scan",
+            "payment.store.LedgerCheckStore$Scan",
             "payment.LedgerState",
             "selection.Decision",
-            "task.admin.RetentionStore$Pass");
+            "operations.RetentionStore$Pass");
 
     /** Classes whose one-word string constants are stored as field names or keys. */
     private static final List<String> CODECS = List.of(
-            "mysql.approval.AdjustHandler",
-            "mysql.encryption.PaymentColumns",
-            "mysql.payment.PaymentCodec",
+            "approval.AdjustHandler",
+            "encryption.PaymentColumns",
+            "payment.store.PaymentCodec",
             "reconcile.books.Settled");
 
     /** Records, nested ones included, that are written as JSON or whose {@code toString()} is hashed. */
@@ -92,14 +92,14 @@ final class StoredSurface {
 
     private static final List<Literal> LITERALS = List.of(
             new Literal("reconcile.recovery.SkippedMoney", " in the event list and statements"),
-            new Literal("saga.payment.PaymentStep", "waitedMillis"),
+            new Literal("saga.run.PaymentStep", "waitedMillis"),
             new Literal("saga.SagaLogEntry", "/waitedMillis"),
             new Literal("ingest.Reverification", " task="),
-            new Literal("mysql.approval.ErasePayloadHandler", "task="),
+            new Literal("approval.ErasePayloadHandler", "task="),
             new Literal("reconcile.run.FundCheck", "fund:"),
             new Literal("reconcile.run.DiscrepancyTracker", "fund:"),
             new Literal("cli.support.OfflineDatabase", "command/"),
-            new Literal("mysql.node.NodeSql", "'command/%'"));
+            new Literal("node.NodeSql", "'command/%'"));
 
     private static final String COLUMNS = """
          FROM information_schema.columns
@@ -128,7 +128,7 @@ final class StoredSurface {
     }
 
     static void addCodes(Surface surface, CompiledClasses classes) throws ReflectiveOperationException {
-        ((Map<?, ?>) CompiledClasses.constant(GATEWAY + "mysql.jdbc.Codes", "CODES"))
+        ((Map<?, ?>) CompiledClasses.constant(GATEWAY + "jdbc.Codes", "CODES"))
                 .forEach((name, code) -> surface.add("code " + name + " = " + code));
         for (String type : BY_ORDINAL) {
             constants(GATEWAY + type)

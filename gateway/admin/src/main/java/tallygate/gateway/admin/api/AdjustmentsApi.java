@@ -28,7 +28,7 @@ import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.payment.Correction;
 import tallygate.gateway.payment.query.LedgerRow;
-import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.signature.LetterCase;
 

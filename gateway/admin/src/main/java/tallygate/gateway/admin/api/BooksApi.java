@@ -36,7 +36,6 @@ import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction.DeliverMissing;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
-import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.books.Coverage;
 import tallygate.gateway.reconcile.books.PeriodReport;
 import tallygate.gateway.reconcile.books.PeriodReports;
@@ -47,6 +46,7 @@ import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.PayoutRecord;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.StatedBalance;
+import tallygate.gateway.reconcile.store.ReportStore;
 import tallygate.gateway.task.admin.AdminStore;
 import tallygate.signature.LetterCase;
 

@@ -24,8 +24,8 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.admin.AdminStore;
 import tallygate.gateway.task.admin.TaskCounts;
-import tallygate.gateway.task.admin.TaskHealthStore;
-import tallygate.gateway.task.work.BackoffStore;
+import tallygate.gateway.task.store.BackoffStore;
+import tallygate.gateway.task.store.TaskHealthStore;
 import tallygate.gateway.task.work.LaneStore;
 import tallygate.gateway.task.work.ProbeStore;
 

@@ -23,10 +23,10 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction.AssignOrder;
 import tallygate.gateway.operations.OperatorAction.VoidEvent;
+import tallygate.gateway.order.DailyTotals;
 import tallygate.gateway.payment.LedgerState;
-import tallygate.gateway.payment.query.DailyTotals;
 import tallygate.gateway.payment.query.LedgerRow;
-import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.admin.AdminStore;
 

@@ -23,12 +23,12 @@ import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.check.PaymentCheck;
-import tallygate.gateway.payment.query.LedgerCheckStore;
-import tallygate.gateway.payment.query.LedgerCheckStore.Difference;
-import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.payment.query.Period;
 import tallygate.gateway.payment.query.RebuildPreview;
 import tallygate.gateway.payment.query.VerifyCursor;
+import tallygate.gateway.payment.store.LedgerCheckStore;
+import tallygate.gateway.payment.store.LedgerCheckStore.Difference;
+import tallygate.gateway.payment.store.LedgerStore;
 
 /** Verifies the ledger on request, and rebuilds a payment that does not add up. */
 public final class LedgerCheckApi {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.payment.query.LedgerRow;
-import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.task.TaskId;
 

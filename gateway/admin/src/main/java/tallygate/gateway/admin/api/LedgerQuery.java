@@ -12,8 +12,8 @@ import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.admin.web.Parameter;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.admin.web.ValueType;
-import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.payment.query.Period;
+import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.signature.LetterCase;
 
 /**

@@ -12,8 +12,8 @@ import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.provider.AskableAccounts;
-import tallygate.gateway.reconcile.OrderStore;
 import tallygate.gateway.reconcile.ShopOrder;
+import tallygate.gateway.reconcile.store.OrderStore;
 import tallygate.signature.Header;
 import tallygate.signature.LetterCase;
 

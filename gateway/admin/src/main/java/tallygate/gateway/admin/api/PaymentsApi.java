@@ -13,7 +13,7 @@ import tallygate.gateway.admin.web.Input;
 import tallygate.gateway.admin.web.Problem;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
-import tallygate.gateway.payment.query.OrderLedger;
+import tallygate.gateway.order.OrderLedger;
 import tallygate.gateway.payment.query.OrderTotals;
 import tallygate.gateway.reconcile.recovery.Backfill;
 

@@ -31,7 +31,6 @@ import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
-import tallygate.gateway.reconcile.FundStore;
 import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.reconcile.RowGroup;
 import tallygate.gateway.reconcile.StoredStatementRow;
@@ -43,6 +42,7 @@ import tallygate.gateway.reconcile.books.Settled;
 import tallygate.gateway.reconcile.run.Payout;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.store.FundStore;
 
 /** The sheets of the accountant's workbook. Times are in the account's zone. */
 public final class ReportSheets {

@@ -19,7 +19,7 @@ import tallygate.gateway.admin.web.Parameter;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.admin.web.ValueType;
 import tallygate.gateway.identity.Permission;
-import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.probe.ExpectedBalance;
 import tallygate.gateway.probe.OrderComparison;
 import tallygate.gateway.probe.ShopBooks;

@@ -6,8 +6,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import tallygate.callback.Outcome;
 import tallygate.gateway.admin.web.ProblemException;
+import tallygate.gateway.operations.ShopStore;
 import tallygate.gateway.task.DedupKey;
-import tallygate.gateway.task.admin.ShopStore;
 import tallygate.gateway.task.intake.SubmittedTask;
 
 /** Keeps a token of the role {@code shop} from acting as a provider, and from discarding a provider's delivery. */

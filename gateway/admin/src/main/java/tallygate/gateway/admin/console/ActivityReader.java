@@ -6,8 +6,8 @@ import java.time.ZoneId;
 import java.util.List;
 import tallygate.gateway.admin.console.view.Activity;
 import tallygate.gateway.payment.LedgerState;
-import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.payment.query.Period;
+import tallygate.gateway.payment.store.LedgerStore;
 
 /** Reads the takings of the last two weeks for the overview. */
 public final class ActivityReader {

@@ -25,7 +25,6 @@ import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.MatchResult;
-import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.RowGroup;
 import tallygate.gateway.reconcile.StoredStatementRow;
 import tallygate.gateway.reconcile.books.Coverage;
@@ -37,6 +36,7 @@ import tallygate.gateway.reconcile.run.Balances;
 import tallygate.gateway.reconcile.run.Payout;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.store.ReportStore;
 
 /** The tables of the month-end pages. */
 public record BookListings(PageContext context, Messages text) {

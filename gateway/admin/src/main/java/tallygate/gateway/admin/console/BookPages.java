@@ -24,7 +24,7 @@ import tallygate.gateway.admin.web.Notice;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.payment.query.LedgerRow;
-import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.RowGroup;

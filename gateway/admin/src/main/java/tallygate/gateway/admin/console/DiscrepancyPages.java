@@ -39,7 +39,7 @@ import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.payment.HandQuestion;
 import tallygate.gateway.payment.hand.AdjustmentPlanner;
 import tallygate.gateway.payment.plan.LedgerFindings;
-import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.response.FormReport;
 import tallygate.gateway.response.StoredForm.Verdict;
 import tallygate.gateway.saga.SagaStatus;

@@ -31,7 +31,7 @@ import tallygate.gateway.operations.TimelineEntry;
 import tallygate.gateway.probe.RouteCheck;
 import tallygate.gateway.response.Responder;
 import tallygate.gateway.response.StoredForm;
-import tallygate.gateway.task.work.BackoffStore;
+import tallygate.gateway.task.store.BackoffStore;
 import tallygate.gateway.task.work.LaneStore;
 
 /** Each route's backlog, concurrency and circuit breakers, with pause, resume and retry. */

@@ -18,9 +18,9 @@ import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.admin.AdminStore;
 import tallygate.gateway.task.admin.TaskCounts;
-import tallygate.gateway.task.admin.TaskHealthStore;
 import tallygate.gateway.task.admin.UncheckedPayments;
-import tallygate.gateway.task.work.BackoffStore;
+import tallygate.gateway.task.store.BackoffStore;
+import tallygate.gateway.task.store.TaskHealthStore;
 import tallygate.gateway.task.work.LaneStore;
 
 /** Combines configuration, task counts and node heartbeats into the status of each route. */

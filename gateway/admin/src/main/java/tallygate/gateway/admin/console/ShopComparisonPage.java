@@ -18,7 +18,7 @@ import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.identity.Permission;
-import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.probe.ComparisonSummary;
 import tallygate.gateway.probe.OrderComparison;
 import tallygate.gateway.probe.ShopComparer;

@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.Caller;
+import tallygate.gateway.identity.MySqlIdempotencyStore;
 import tallygate.gateway.identity.Permission;
-import tallygate.gateway.mysql.identity.MySqlIdempotencyStore;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tallygate.gateway.task.work.BackoffStore;
+import tallygate.gateway.task.store.BackoffStore;
 
 /**
  * Sends the tasks that an outage left in backoff once their route succeeds again. Each batch is twice the last and

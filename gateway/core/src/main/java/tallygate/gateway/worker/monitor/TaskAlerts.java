@@ -24,7 +24,7 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.admin.AdminStore;
-import tallygate.gateway.task.admin.TaskHealthStore;
+import tallygate.gateway.task.store.TaskHealthStore;
 import tallygate.gateway.text.ErrorText;
 
 /**

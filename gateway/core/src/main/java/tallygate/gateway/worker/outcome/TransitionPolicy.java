@@ -12,7 +12,7 @@ import tallygate.config.value.Jitter;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.WaitReason;
-import tallygate.gateway.task.work.BackoffStore;
+import tallygate.gateway.task.store.BackoffStore;
 import tallygate.gateway.task.work.TaskTransition;
 import tallygate.gateway.text.ErrorText;
 import tallygate.gateway.worker.policy.ProbeRule;

@@ -15,9 +15,9 @@ import org.slf4j.LoggerFactory;
 import tallygate.gateway.admin.AdminRig;
 import tallygate.gateway.admin.Browser;
 import tallygate.gateway.admin.ScaleTables;
+import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.Role;
-import tallygate.gateway.mysql.TestDatabases;
 
 /**
  * Every page, search and list on a big table: {@code -Dtallygate.console.rows=5000000}, on the server of {@code

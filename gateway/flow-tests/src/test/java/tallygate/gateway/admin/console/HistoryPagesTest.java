@@ -19,14 +19,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.admin.AdminRig;
 import tallygate.gateway.admin.Browser;
+import tallygate.gateway.database.Numbers;
+import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.history.EndpointCounts;
 import tallygate.gateway.history.Histogram;
 import tallygate.gateway.history.RouteCounts;
 import tallygate.gateway.history.Traffic;
 import tallygate.gateway.identity.Role;
-import tallygate.gateway.mysql.Numbers;
-import tallygate.gateway.mysql.TestDatabases;
-import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.jdbc.Params;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 

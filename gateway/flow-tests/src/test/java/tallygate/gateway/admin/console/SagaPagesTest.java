@@ -15,9 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.admin.AdminRig;
 import tallygate.gateway.admin.Browser;
+import tallygate.gateway.database.ServerReads;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.identity.Role;
-import tallygate.gateway.mysql.ServerReads;
 import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.stepped.SteppedGateway;
 

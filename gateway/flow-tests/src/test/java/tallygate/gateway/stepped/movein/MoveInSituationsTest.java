@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import tallygate.gateway.mysql.payment.LedgerDifferences;
+import tallygate.gateway.payment.store.LedgerDifferences;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.gateway.stepped.movein.Provider.Order;
 import tallygate.gateway.stepped.movein.Provider.Webhook;

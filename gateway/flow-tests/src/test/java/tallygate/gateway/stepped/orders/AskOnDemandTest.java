@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.gateway.identity.Role;
-import tallygate.gateway.reconcile.OrderStore.NotAsked;
+import tallygate.gateway.reconcile.store.OrderStore.NotAsked;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.gateway.stepped.badday.Console;

@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tallygate.gateway.mysql.jdbc.ConnectionFactory;
-import tallygate.gateway.mysql.jdbc.DedicatedConnection;
-import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.mysql.reconcile.MySqlOrderQuestionStore;
+import tallygate.gateway.jdbc.ConnectionFactory;
+import tallygate.gateway.jdbc.DedicatedConnection;
+import tallygate.gateway.jdbc.Transactor;
+import tallygate.gateway.reconcile.recovery.MySqlOrderQuestionStore;
 
 /** An account with more abandoned orders than its pace can ask about. */
 @Tag("slow")

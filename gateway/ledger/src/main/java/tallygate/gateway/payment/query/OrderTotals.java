@@ -23,7 +23,7 @@ public record OrderTotals(
         long undelivered,
         long unverified) {
     /** @param unknownAmounts by currency */
-    static List<OrderTotals> of(List<LedgerRow> entries, Map<String, Long> unknownAmounts) {
+    public static List<OrderTotals> of(List<LedgerRow> entries, Map<String, Long> unknownAmounts) {
         Set<String> currencies = new TreeSet<>(unknownAmounts.keySet());
         entries.forEach(entry -> currencies.add(entry.amount().currency()));
         return currencies.stream()

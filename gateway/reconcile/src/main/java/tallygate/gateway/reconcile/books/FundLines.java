@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import tallygate.callback.Sentence;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
-import tallygate.gateway.reconcile.FundStore;
 import tallygate.gateway.reconcile.RowGroup;
 import tallygate.gateway.reconcile.StoredStatementRow;
 import tallygate.gateway.reconcile.run.Balance;
@@ -29,6 +28,7 @@ import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.RefundState;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.gateway.reconcile.store.FundStore;
 
 /**
  * The lines that lead from the net of a period's trade bills to that of its fund bills. Rows of both are paired by

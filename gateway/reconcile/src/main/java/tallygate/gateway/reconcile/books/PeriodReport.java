@@ -12,12 +12,12 @@ import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
-import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.run.Balance;
 import tallygate.gateway.reconcile.run.Balances;
 import tallygate.gateway.reconcile.run.Payout;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.store.ReportStore;
 
 /**
  * An account's period at a glance.

@@ -30,13 +30,12 @@ import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.hand.AdjustmentPlanner;
 import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.payment.query.LedgerRow;
-import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.CompletenessCertificate;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.MatchResult;
-import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.RowGroup;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StoredCertificate;
@@ -50,6 +49,7 @@ import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.Contents;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.RowKind;
+import tallygate.gateway.reconcile.store.ReportStore;
 
 /** Puts the ledger, the statements and the results of an account's period side by side. */
 public final class PeriodReports {

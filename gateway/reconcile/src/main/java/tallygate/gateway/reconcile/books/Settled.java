@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import tallygate.gateway.reconcile.Category;
-import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.run.Balance;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.StatedBalance;
+import tallygate.gateway.reconcile.store.ReportStore;
 
 /**
  * What a period did to the balance in one currency, after conversion. Amounts are signed major units.

@@ -25,7 +25,6 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import tallygate.callback.Sentence;
 import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.reconcile.OrderStore;
 import tallygate.gateway.reconcile.Progress;
 import tallygate.gateway.reconcile.ShopOrder;
 import tallygate.gateway.reconcile.StatementStore.NewFile;
@@ -41,6 +40,7 @@ import tallygate.gateway.reconcile.statement.RowSink;
 import tallygate.gateway.reconcile.statement.StatedBalance;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.reconcile.statement.reader.StatementReader;
+import tallygate.gateway.reconcile.store.OrderStore;
 import tallygate.signature.HashAlgorithm;
 
 /**

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.reconcile.ReportStore;
+import tallygate.gateway.reconcile.store.ReportStore;
 import tallygate.gateway.runtime.NextRun;
 
 /**

@@ -15,8 +15,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.reconcile.FundStore;
-import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.RowGroup;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.statement.Amounts;
@@ -26,6 +24,8 @@ import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatedBalance;
 import tallygate.gateway.reconcile.statement.StatementFormat;
+import tallygate.gateway.reconcile.store.FundStore;
+import tallygate.gateway.reconcile.store.ReportStore;
 
 /** An account's stated balances around a period, and what its statements say moved between them. */
 public final class Balances {

@@ -22,7 +22,6 @@ import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.MatchResult;
-import tallygate.gateway.reconcile.OrderStore;
 import tallygate.gateway.reconcile.RelatedMovements;
 import tallygate.gateway.reconcile.ShopOrder;
 import tallygate.gateway.reconcile.StatementStore;
@@ -31,6 +30,7 @@ import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.gateway.reconcile.store.OrderStore;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.routing.Opening;
 

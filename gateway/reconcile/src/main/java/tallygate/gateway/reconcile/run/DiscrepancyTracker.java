@@ -21,10 +21,11 @@ import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.MatchResult;
-import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.StatementStore.StoredFile;
+import tallygate.gateway.reconcile.UnwantedPayments;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.gateway.reconcile.store.ReportStore;
 
 /** Opens and resolves an account's discrepancies during one run, within the account's limit. */
 final class DiscrepancyTracker {

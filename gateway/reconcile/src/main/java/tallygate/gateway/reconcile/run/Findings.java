@@ -15,7 +15,6 @@ import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.MatchResult;
-import tallygate.gateway.reconcile.OrderStore;
 import tallygate.gateway.reconcile.ShopOrder;
 import tallygate.gateway.reconcile.StatementStore.UnlistedPayment;
 import tallygate.gateway.reconcile.statement.Amounts;
@@ -23,6 +22,7 @@ import tallygate.gateway.reconcile.statement.OrderRow;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatedBalance;
 import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.gateway.reconcile.store.OrderStore;
 import tallygate.gateway.task.TaskId;
 
 /** Turns match results into discrepancy findings. */

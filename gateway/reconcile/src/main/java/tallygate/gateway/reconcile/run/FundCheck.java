@@ -11,15 +11,15 @@ import java.util.Set;
 import java.util.function.Consumer;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.reconcile.FundStore.Booked;
-import tallygate.gateway.reconcile.FundStore.Moved;
-import tallygate.gateway.reconcile.FundStore.Movement;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StoredStatementRow;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.RefundState;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.gateway.reconcile.store.FundStore.Booked;
+import tallygate.gateway.reconcile.store.FundStore.Moved;
+import tallygate.gateway.reconcile.store.FundStore.Movement;
 
 /**
  * Compares a day's fund statement with its trade statement: settled amounts and fees. It stores the day's balances

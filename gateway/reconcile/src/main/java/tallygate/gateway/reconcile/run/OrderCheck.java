@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.reconcile.OrderStore;
 import tallygate.gateway.reconcile.ShopOrder;
 import tallygate.gateway.reconcile.StoredStatementRow;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.RowKind;
+import tallygate.gateway.reconcile.store.OrderStore;
 
 /** Finds the orders that the shop calls paid and no payment covers. */
 final class OrderCheck {

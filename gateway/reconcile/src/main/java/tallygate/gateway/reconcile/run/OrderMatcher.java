@@ -7,10 +7,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.reconcile.MatchResult;
-import tallygate.gateway.reconcile.OrderStore;
 import tallygate.gateway.reconcile.RelatedMovements;
 import tallygate.gateway.reconcile.ShopOrder;
 import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.gateway.reconcile.store.OrderStore;
 import tallygate.gateway.task.TaskId;
 
 /** Checks a payment against its order: other payments, other accounts and the state that the shop reported. */

@@ -4,18 +4,18 @@ import java.time.LocalDate;
 import java.util.List;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.payment.LedgerState;
-import tallygate.gateway.payment.PaymentStore;
+import tallygate.gateway.payment.store.PaymentStore;
 import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.reconcile.FundStore;
-import tallygate.gateway.reconcile.OrderStore;
 import tallygate.gateway.reconcile.Progress;
-import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.recovery.GapStore;
 import tallygate.gateway.reconcile.recovery.Inquiry;
 import tallygate.gateway.reconcile.recovery.ProviderClients;
 import tallygate.gateway.reconcile.recovery.Recovery;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.store.FundStore;
+import tallygate.gateway.reconcile.store.OrderStore;
+import tallygate.gateway.reconcile.store.ReportStore;
 
 /**
  * Reconciles statement days of an account with the ledger. Runs are idempotent: a repeated run updates discrepancies

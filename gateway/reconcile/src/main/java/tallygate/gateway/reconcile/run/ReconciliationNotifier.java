@@ -11,12 +11,12 @@ import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.StoredCertificate;
 import tallygate.gateway.reconcile.recovery.Inquiry;
 import tallygate.gateway.reconcile.recovery.InquiryProcessor;
 import tallygate.gateway.reconcile.recovery.InquiryStore;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.store.ReportStore;
 
 /** Stores a run's inquiries and raises its alerts. */
 public final class ReconciliationNotifier implements Reconciliation.Listener {

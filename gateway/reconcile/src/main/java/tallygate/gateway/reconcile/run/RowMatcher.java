@@ -17,7 +17,6 @@ import tallygate.gateway.reconcile.AgreedFee;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.MatchResult;
-import tallygate.gateway.reconcile.OrderStore;
 import tallygate.gateway.reconcile.RelatedMovements;
 import tallygate.gateway.reconcile.ShopOrder;
 import tallygate.gateway.reconcile.statement.Amounts;
@@ -25,6 +24,7 @@ import tallygate.gateway.reconcile.statement.RefundState;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.gateway.reconcile.store.OrderStore;
 import tallygate.gateway.task.TaskId;
 
 /**

@@ -7,12 +7,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.reconcile.FundStore;
 import tallygate.gateway.reconcile.RowGroup;
 import tallygate.gateway.reconcile.StoredStatementRow;
 import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.gateway.reconcile.store.FundStore;
 
 /** Where the rows of an account's trade bills are found in its fund bills. */
 public final class TradeFunds {

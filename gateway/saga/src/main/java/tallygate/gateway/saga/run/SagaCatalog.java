@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import tallygate.callback.saga.Participant;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.Step;
-import tallygate.gateway.saga.payment.PaymentStep;
 import tallygate.gateway.saga.store.NewSaga;
 
 /**

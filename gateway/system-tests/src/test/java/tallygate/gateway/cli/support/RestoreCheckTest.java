@@ -23,8 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.gateway.cli.TestCommands;
 import tallygate.gateway.cli.TestCommands.Result;
-import tallygate.gateway.mysql.TestDatabases;
-import tallygate.gateway.mysql.check.RestoredQueries;
+import tallygate.gateway.database.TestDatabases;
+import tallygate.gateway.database.check.RestoredQueries;
 import tallygate.project.InstalledPrograms;
 
 /** Restores a mariadb-dump backup and checks that later events are reported as missing. */

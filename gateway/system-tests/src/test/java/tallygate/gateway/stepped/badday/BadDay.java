@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.concurrent.FutureTask;
 import org.assertj.core.api.SoftAssertions;
 import tallygate.blackbox.DatabaseGate;
-import tallygate.gateway.mysql.TestDatabases;
-import tallygate.gateway.mysql.TestDatabases.TestDatabase;
+import tallygate.gateway.database.TestDatabases;
+import tallygate.gateway.database.TestDatabases.TestDatabase;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.project.Repository;
 

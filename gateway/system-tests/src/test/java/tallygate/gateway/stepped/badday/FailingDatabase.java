@@ -10,15 +10,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.TestDatabases;
+import tallygate.gateway.database.TestDatabases.TestDatabase;
 import tallygate.gateway.embedded.DataDirLock;
 import tallygate.gateway.embedded.EmbeddedDatabase;
 import tallygate.gateway.embedded.EmbeddedSettings;
 import tallygate.gateway.embedded.ServerAddress;
 import tallygate.gateway.embedded.TestServers;
-import tallygate.gateway.mysql.MySqlStores;
-import tallygate.gateway.mysql.TestDatabases;
-import tallygate.gateway.mysql.TestDatabases.TestDatabase;
-import tallygate.gateway.mysql.jdbc.DatabaseSettings;
+import tallygate.gateway.jdbc.DatabaseSettings;
 import tallygate.project.Repository;
 
 /** A database that can stop taking writes, without disturbing the server that other tests share. */

@@ -18,7 +18,7 @@ import java.util.Map;
 import javax.net.ServerSocketFactory;
 import javax.net.ssl.SSLContext;
 import org.assertj.core.api.SoftAssertions;
-import tallygate.gateway.mysql.TestDatabases.TestDatabase;
+import tallygate.gateway.database.TestDatabases.TestDatabase;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.SteppedGateway.Response;
 import tallygate.gateway.stepped.StubReceiver;

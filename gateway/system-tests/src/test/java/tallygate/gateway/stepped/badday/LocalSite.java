@@ -11,8 +11,8 @@ import tallygate.callback.receiver.CallbackHandler;
 import tallygate.callback.receiver.DeliveryRefusedException;
 import tallygate.callback.receiver.Envelope;
 import tallygate.callback.receiver.HandlerContext;
-import tallygate.gateway.mysql.TestDatabases;
-import tallygate.gateway.mysql.TestDatabases.TestDatabase;
+import tallygate.gateway.database.TestDatabases;
+import tallygate.gateway.database.TestDatabases.TestDatabase;
 
 /** A local handler with a database of its own. */
 public final class LocalSite extends Site {

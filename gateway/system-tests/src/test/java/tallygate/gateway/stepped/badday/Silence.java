@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.SoftAssertions;
-import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.stepped.SteppedGateway.Response;
 
 /** One row of {@link SilenceTableTest} for one shop: twenty minutes of a fault, and its repair. */

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import tallygate.gateway.admin.web.LocalUrls;
-import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.payment.store.LedgerStore;
 
 /**
  * The takings of the whole installation by day, for the overview.

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import tallygate.gateway.admin.api.LedgerQuery;
-import tallygate.gateway.payment.query.DailyTotals;
+import tallygate.gateway.order.DailyTotals;
 import tallygate.gateway.payment.query.Sums;
 
 /** The Totals page: a period's totals per currency, with a chart, and by day and account. */

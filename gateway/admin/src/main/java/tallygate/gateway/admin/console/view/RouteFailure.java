@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import tallygate.callback.Sentence;
 import tallygate.gateway.task.TaskId;
-import tallygate.gateway.task.work.BackoffStore;
+import tallygate.gateway.task.store.BackoffStore;
 
 /** A route's latest attempt, which failed and which no success has followed. */
 public record RouteFailure(TaskId task, Sentence error, Instant at, BackoffStore.Waiting waiting) {

@@ -1,0 +1,361 @@
+package tallygate.gateway.approval;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import tallygate.callback.EffectKind;
+import tallygate.callback.Sentence;
+import tallygate.callback.provider.read.Times;
+import tallygate.gateway.approval.ActionHandler.Change;
+import tallygate.gateway.approval.ActionHandler.Proposal;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
+import tallygate.gateway.discrepancy.store.MySqlDiscrepancyStore;
+import tallygate.gateway.encryption.PayloadCipher;
+import tallygate.gateway.identity.Permission;
+import tallygate.gateway.jdbc.IdColumns;
+import tallygate.gateway.jdbc.JdbcSession;
+import tallygate.gateway.json.PlainJson;
+import tallygate.gateway.ledger.EffectKey;
+import tallygate.gateway.ledger.HandBooking;
+import tallygate.gateway.ledger.Money;
+import tallygate.gateway.operations.AdjustmentTasks;
+import tallygate.gateway.operations.Approval;
+import tallygate.gateway.operations.OperatorAction.Adjust;
+import tallygate.gateway.payment.Payment;
+import tallygate.gateway.payment.PaymentTask;
+import tallygate.gateway.payment.hand.AdjustmentPlanner;
+import tallygate.gateway.payment.hand.HandActions;
+import tallygate.gateway.payment.store.Corrections;
+import tallygate.gateway.payment.store.HandBookings;
+import tallygate.gateway.payment.store.LedgerTaskInserts;
+import tallygate.gateway.payment.store.MySqlLedgerStore;
+import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.TaskIds;
+import tallygate.gateway.task.store.LaneIds;
+
+/** Enters a movement by hand. It becomes an event of the gateway's own, which is booked and routed like any other. */
+final class AdjustHandler extends ActionHandler<Adjust> {
+    private static final String NAME = "ledger-adjust";
+
+    private static final String ENTERED_SINCE = """
+        SELECT e.effect_key, e.delta_minor, e.currency, e.order_id
+          FROM approval a STRAIGHT_JOIN ledger_entry e FORCE INDEX (k_order) ON e.order_id = ? AND e.entered_at >= a.requested_at
+         WHERE a.id = ? AND SIGN(e.delta_minor) = ?
+        """;
+
+    private static final String PAID_ELSEWHERE =
+            "SELECT effect_key FROM ledger_entry FORCE INDEX (k_order) WHERE order_id = ? AND account <> ? AND"
+                    + " delta_minor > 0";
+
+    private static final String HELD_BY_ORDER = """
+        SELECT SUM(delta_minor) AS net FROM ledger_entry FORCE INDEX (k_order)
+         WHERE order_id = ? AND currency = ? HAVING MAX(delta_minor) > 0
+        """;
+
+    /** Booking enters an adjustment a moment after its approval, or once its question is answered. */
+    private static final String NOT_ENTERED = """
+        SELECT h.task_id, h.kind, h.amount_minor, h.currency FROM hand_booking h FORCE INDEX (k_order)
+         WHERE h.order_id = ? AND h.task_id <> 0 AND h.state = 'OPEN'
+           AND NOT EXISTS (SELECT 1 FROM ledger_entry e FORCE INDEX (k_order)
+                            WHERE e.order_id = h.order_id AND e.effect_key = CONCAT(h.account, ':', h.kind, ':', h.reference))
+        """;
+
+    private record NotEntered(long task, String kind, Money amount) {}
+
+    /**
+     * @param obstacle why the adjustment is refused
+     * @param payments those that it names, and those of its order unless it names its payment
+     */
+    private record Plan(
+            List<NewTask> tasks,
+            HandBooking booking,
+            HandActions actions,
+            Optional<String> obstacle,
+            boolean isLiveOnTestEndpoint,
+            Set<Payment> payments) {}
+
+    private final AdjustmentTasks tasks;
+    private final LaneIds lanes;
+    private final PayloadCipher cipher;
+
+    AdjustHandler(AdjustmentTasks tasks, LaneIds lanes, PayloadCipher cipher) {
+        super(Adjust.class, List.of(NAME), Permission.OPERATE, Permission.RECONCILE);
+        this.tasks = tasks;
+        this.lanes = lanes;
+        this.cipher = cipher;
+    }
+
+    @Override
+    public Proposal propose(JdbcSession session, Adjust action) throws SQLException {
+        Plan plan = plan(session, action).orElseThrow(() -> refused("there is no endpoint " + action.endpoint()));
+        if (plan.obstacle().isPresent()) {
+            throw refused(plan.obstacle().get());
+        }
+        List<String> routes = plan.tasks().stream()
+                .filter(task -> AdjustmentPlanner.isDelivered(plan.booking(), PaymentTask.of(task)))
+                .map(NewTask::route)
+                .toList();
+        var amount = new Money(action.kind().sign() * action.amountMinor(), action.currency());
+        Sentence delivery = plan.actions().questions().stream()
+                .map(question -> Sentence.of(
+                        "effect.adjust-waits",
+                        question.movement()
+                                        .amount()
+                                        .map(money -> money.text() + " ")
+                                        .orElse("") + "("
+                                + question.movement().effect().reference() + ")"))
+                .findFirst()
+                .orElse(
+                        routes.isEmpty()
+                                ? Sentence.of("effect.adjust-undelivered")
+                                : Sentence.of("effect.adjust-delivered", String.join(", ", routes)));
+        Sentence summary = Sentence.of(
+                        "effect.adjust",
+                        amount.text(),
+                        Sentence.of("ledger-kind." + action.kind().code()),
+                        action.order(),
+                        Times.text(action.time(), Times.DASHED_SECONDS, ZoneOffset.UTC) + " UTC")
+                .append(delivery);
+        if (plan.tasks().getFirst().payment().booking().isRestored()) {
+            summary = summary.append(
+                    Sentence.of("effect.adjust-restores", plan.booking().effect()));
+        }
+        // A question or a restored void means that the ledger has this refund already.
+        if (action.kind() == EffectKind.REFUNDED
+                && plan.actions().questions().isEmpty()
+                && !plan.tasks().getFirst().payment().booking().isRestored()) {
+            long refunding = notEntered(session, action).stream()
+                    .filter(other -> other.kind().equals(action.kind().code())
+                            && other.amount().currency().equals(action.currency()))
+                    .mapToLong(other -> other.amount().minor())
+                    .sum();
+            summary = summary.append(session.prepare(HELD_BY_ORDER, IdColumns.column(action.order()), action.currency())
+                    .first(row -> new Money(row.getLong("net") - refunding, action.currency()))
+                    .filter(held -> held.minor() < action.amountMinor())
+                    .map(held -> Sentence.of(Adjust.EXCEEDS_PAYMENT, held.text()))
+                    .orElse(Sentence.EMPTY));
+        }
+        if (plan.isLiveOnTestEndpoint()) {
+            summary = summary.append(Sentence.of("effect.adjust-live"));
+        }
+        return new Proposal(new Approval.Action(NAME, "endpoint", action.endpoint()), encode(action), summary);
+    }
+
+    /**
+     * Supplies the references that the ledger knows and the operator has left out. Empty if the endpoint does not
+     * exist.
+     */
+    private Optional<Plan> plan(JdbcSession session, Adjust typed) throws SQLException {
+        AdjustmentTasks.Target endpoint =
+                tasks.endpoints().apply(typed.endpoint()).orElse(null);
+        if (endpoint == null) {
+            return Optional.empty();
+        }
+        List<String> accounts = Stream.concat(
+                        Stream.of(endpoint.account()), endpoint.routing().formerAccounts().stream())
+                .toList();
+        var table = new HandBookings(session);
+        HandBooking asTyped = booking(typed, tasks.of(typed, endpoint, false).getFirst());
+        Set<Payment> named = new LinkedHashSet<>();
+        for (String account : accounts) {
+            MySqlLedgerStore.payments(session, account, List.of(asTyped.effect().lookupKey(), typed.paymentId()))
+                    .forEach((id, payment) -> named.add(payment.periodOf(id)));
+        }
+        List<Payment> neighbours = table.neighbours(asTyped, accounts);
+        var planner = new AdjustmentPlanner(named, neighbours);
+        Set<Payment> seen = new LinkedHashSet<>(named);
+        neighbours.stream()
+                .filter(other -> typed.paymentId().isEmpty()
+                        && other.entries().stream()
+                                .anyMatch(entry -> entry.order().equals(typed.order())))
+                .forEach(seen::add);
+        Set<HandBooking> earlier = table.beside(asTyped);
+        String payment = asTyped.effect().collects() || !typed.paymentId().isEmpty()
+                ? typed.paymentId()
+                : planner.solePayment(typed.order(), endpoint.isTest());
+        // A live payment whose webhook is lost may have used the order's number again, so the operator has to say.
+        Optional<String> liveMoneyOnTestOrder =
+                typed.paymentId().isEmpty() && planner.isTestOrder(typed.order()) && !planner.isTestPayment(payment)
+                        ? Optional.of(
+                                "order " + typed.order() + " has only test payments, and this would be live money;"
+                                        + " name the test or live payment with --payment (paymentId)")
+                        : Optional.empty();
+        // Plans a new movement, or the restoring of the voided one that has the given key.
+        Function<Optional<EffectKey>, Plan> planFor = restored -> {
+            var completed = new Adjust(
+                    typed.endpoint(),
+                    typed.order(),
+                    restored.flatMap(EffectKey::kind).orElse(typed.kind()),
+                    typed.amountMinor(),
+                    typed.currency(),
+                    typed.time(),
+                    payment,
+                    restored.map(EffectKey::reference).orElse(typed.reference()),
+                    typed.isInShop());
+            List<NewTask> routed = tasks.of(completed, endpoint, restored.isPresent());
+            HandBooking booking = booking(completed, routed.getFirst());
+            List<PaymentTask> unbooked = routed.stream()
+                    .map(task -> PaymentTask.of(task.awaitingBooking()))
+                    .toList();
+            return new Plan(
+                    routed,
+                    booking,
+                    planner.adjust(booking, unbooked, earlier),
+                    planner.obstacle(booking, restored.isPresent(), earlier).or(() -> liveMoneyOnTestOrder),
+                    endpoint.isTest() && !planner.isTestPayment(payment),
+                    seen);
+        };
+        Plan asNew = planFor.apply(Optional.empty());
+        Optional<EffectKey> restored = planner.restored(asTyped);
+        return Optional.of(
+                restored.isPresent() && asNew.actions().questions().isEmpty() ? planFor.apply(restored) : asNew);
+    }
+
+    private static List<NotEntered> notEntered(JdbcSession session, Adjust action) throws SQLException {
+        return session.prepare(NOT_ENTERED, IdColumns.column(action.order()))
+                .list(row -> new NotEntered(
+                        row.getLong("task_id"),
+                        row.getString("kind"),
+                        new Money(row.getLong("amount_minor"), row.getString("currency"))));
+    }
+
+    private static HandBooking booking(Adjust action, NewTask main) {
+        return new HandBooking(
+                main.source(),
+                EffectKey.parse(EffectKeys.effect(main.effectKey())),
+                main.id().value(),
+                action.order(),
+                new Money(action.amountMinor(), action.currency()),
+                action.time(),
+                action.isInShop(),
+                HandBooking.State.OPEN,
+                TaskIds.instantOf(main.id()));
+    }
+
+    /** The booked state of the payments concerned. If it differs at approval, the request is outdated. */
+    @Override
+    String fingerprint(JdbcSession session, Approval.Action target, String detail) throws SQLException {
+        Adjust action = decode(target, detail);
+        Set<String> states = new TreeSet<>();
+        Optional<AdjustmentTasks.Target> endpoint = tasks.endpoints().apply(action.endpoint());
+        if (action.kind().sign() > 0 && endpoint.isPresent()) {
+            // The requester may have taken the wrong provider for the one whose webhook was missing.
+            states.addAll(session.prepare(
+                            PAID_ELSEWHERE,
+                            IdColumns.column(action.order()),
+                            IdColumns.column(endpoint.get().account()))
+                    .list(row -> row.text("effect_key")));
+        }
+        for (Payment payment : plan(session, action).map(Plan::payments).orElse(Set.of())) {
+            states.add(Corrections.fingerprint(session, payment));
+        }
+        notEntered(session, action).forEach(other -> states.add("adjustment " + other.task()));
+        states.remove(Corrections.NOTHING_BOOKED);
+        return String.join("\n", states);
+    }
+
+    /**
+     * The shop has the money by hand, and the ledger does not know. Whatever the provider has reported meanwhile, or
+     * reports later, is delivered on top of it.
+     */
+    @Override
+    void notExecuted(JdbcSession session, Approved request) throws SQLException {
+        Adjust action = decode(request.target(), request.detail());
+        Optional<AdjustmentTasks.Target> endpoint = tasks.endpoints().apply(action.endpoint());
+        if (!action.isInShop() || endpoint.isEmpty()) {
+            return;
+        }
+        List<Sentence> since = session.prepare(
+                        ENTERED_SINCE,
+                        IdColumns.column(action.order()),
+                        request.id(),
+                        action.kind().sign())
+                .list(row -> Sentence.of(
+                        "ledger.entry",
+                        new Money(row.getLong("delta_minor"), row.getString("currency")).text(),
+                        row.text("order_id"),
+                        row.text("effect_key")));
+        var amount = new Money(action.kind().sign() * action.amountMinor(), action.currency());
+        Sentence text = since.isEmpty()
+                ? Sentence.of("by-hand.request-outdated", Long.toString(request.id()), amount.text(), action.order())
+                : Sentence.of(
+                        "by-hand.request-overtaken",
+                        Long.toString(request.id()),
+                        amount.text(),
+                        action.order(),
+                        Sentence.clauses(since.stream().limit(3).toList()));
+        MySqlDiscrepancyStore.open(
+                session,
+                DiscrepancyFinding.of(
+                                DiscrepancyKind.BOOKED_BY_HAND.code(),
+                                endpoint.get().account(),
+                                "approval:" + request.id(),
+                                "approval",
+                                text)
+                        .aboutOrder(action.order())
+                        .withOurs(OptionalLong.of(action.amountMinor()), action.currency()));
+    }
+
+    @Override
+    public Optional<Change> execute(JdbcSession session, Approved approved) throws SQLException {
+        Adjust action = decode(approved.target(), approved.detail());
+        Plan plan = plan(session, action)
+                .filter(found -> found.obstacle().isEmpty())
+                .orElse(null);
+        if (plan == null) {
+            return Optional.empty();
+        }
+        LedgerTaskInserts.insertEvents(session, plan.tasks(), lanes, cipher);
+        new HandBookings(session)
+                .write(
+                        plan.actions(),
+                        MySqlDiscrepancyStore.WRITER,
+                        approved.by(),
+                        Sentence.verbatim(approved.reason()));
+        return Optional.of(new Change("", "entered with task " + plan.booking().task()));
+    }
+
+    private static String encode(Adjust action) {
+        return PlainJson.MAPPER
+                .createObjectNode()
+                .put("order", action.order())
+                .put("kind", action.kind().code())
+                .put("amountMinor", action.amountMinor())
+                .put("currency", action.currency())
+                .put("time", action.time().toString())
+                .put("paymentId", action.paymentId())
+                .put("reference", action.reference())
+                .put("inShop", action.isInShop())
+                .toString();
+    }
+
+    private static Adjust decode(Approval.Action target, String detail) {
+        try {
+            JsonNode json = PlainJson.MAPPER.readTree(detail);
+            return new Adjust(
+                    target.objectId(),
+                    json.path("order").asText(),
+                    EffectKind.of(json.path("kind").asText()).orElseThrow(),
+                    json.path("amountMinor").asLong(),
+                    json.path("currency").asText(),
+                    Instant.parse(json.path("time").asText()),
+                    json.path("paymentId").asText(),
+                    json.path("reference").asText(),
+                    json.path("inShop").asBoolean());
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("an approval of an adjustment is damaged", e);
+        }
+    }
+}

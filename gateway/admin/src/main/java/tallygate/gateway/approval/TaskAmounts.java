@@ -1,0 +1,64 @@
+package tallygate.gateway.approval;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import tallygate.callback.Sentence;
+import tallygate.gateway.encryption.PaymentColumns;
+import tallygate.gateway.jdbc.Batches;
+import tallygate.gateway.jdbc.JdbcSession;
+import tallygate.gateway.jdbc.MultiRowSql;
+import tallygate.gateway.jdbc.TextColumns;
+import tallygate.gateway.ledger.EffectKey;
+import tallygate.gateway.ledger.Money;
+import tallygate.gateway.task.TaskId;
+
+/** Tells an approver the amounts and orders that a request is about. */
+final class TaskAmounts {
+    private static final int ORDERS_MAX = 3;
+    private static final int ORDER_LENGTH_MAX = 100;
+    private static final MultiRowSql STATED = MultiRowSql.of(
+            "SELECT biz_id, amount_minor, currency, payment_flags, payment_facts FROM async_task WHERE id IN ((…)) AND"
+                    + " amount_minor IS NOT NULL",
+            "?");
+
+    private TaskAmounts() {}
+
+    /** The net of what the tasks' events state, once per movement. Empty for tasks without one. */
+    static Sentence summary(JdbcSession session, List<TaskId> tasks) throws SQLException {
+        List<Money> amounts = new ArrayList<>();
+        List<String> orders = new ArrayList<>();
+        Set<String> movements = new HashSet<>();
+        Batches.forEach(session, STATED, tasks, row -> {
+            String effect = PaymentColumns.read(row).ledger().effect();
+            if (effect.isEmpty() || movements.add(effect)) {
+                long minor = row.getLong("amount_minor");
+                boolean goesOut = EffectKey.parse(effect).sign() < 0;
+                amounts.add(new Money(goesOut ? -minor : minor, row.getString("currency")));
+            }
+            orders.add(row.text("biz_id"));
+        });
+        return amounts.isEmpty()
+                ? Sentence.verbatim("")
+                : Sentence.of("effect.stated", Money.sums(amounts), orders(orders));
+    }
+
+    static String orders(List<String> orders) {
+        List<String> named = orders.stream()
+                .filter(order -> !order.isEmpty())
+                .distinct()
+                .sorted()
+                .toList();
+        if (named.isEmpty()) {
+            return "–";
+        }
+        return named.stream()
+                        .limit(ORDERS_MAX)
+                        .map(order -> TextColumns.truncate(order, ORDER_LENGTH_MAX))
+                        .collect(Collectors.joining(", "))
+                + (named.size() > ORDERS_MAX ? ", …" : "");
+    }
+}

@@ -1,5 +1,0 @@
-/** Creates the stores of operators, and joins those of the earlier modules. */
-@NullMarked
-package tallygate.gateway.mysql.admin;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Approval requests, and one class for each action that is subject to approval. */
-@NullMarked
-package tallygate.gateway.mysql.approval;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,9 @@
+package tallygate.gateway.database;
+
+import tallygate.gateway.admin.store.AdminStores;
+
+class AdminStatementsTest extends StatementsContract {
+    AdminStatementsTest() {
+        super(AdminStores.class);
+    }
+}

@@ -1,0 +1,5 @@
+/** SQL that stores events exactly once, and rejected requests. */
+@NullMarked
+package tallygate.gateway.ingest.store;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Encryption of stored payloads, and rotation of its keys. */
-@NullMarked
-package tallygate.gateway.mysql.encryption;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The hourly history. */
-@NullMarked
-package tallygate.gateway.mysql.history;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,59 @@
+package tallygate.gateway.node;
+
+import java.time.Duration;
+import java.util.List;
+import tallygate.gateway.jdbc.TextColumns;
+import tallygate.gateway.jdbc.Transactor;
+
+/** The table {@code node_run}. The table {@code node} cannot tell a crash from a lease that was lost in a database outage. */
+public final class MySqlRunStore implements RunStore {
+    private static final String ALIVE = """
+        INSERT INTO node_run (id, host, started_at, seen_at) VALUES (?, ?, UTC_TIMESTAMP(3), UTC_TIMESTAMP(3))
+            ON DUPLICATE KEY UPDATE seen_at = UTC_TIMESTAMP(3)
+        """;
+
+    private static final String RUNS = """
+        SELECT host, is_stopped, TIMESTAMPDIFF(MICROSECOND, started_at, UTC_TIMESTAMP(3)) DIV 1000 AS started_millis,
+               TIMESTAMPDIFF(MICROSECOND, seen_at, UTC_TIMESTAMP(3)) DIV 1000 AS seen_millis
+          FROM node_run
+        """;
+
+    private final Transactor transactor;
+
+    public MySqlRunStore(Transactor transactor) {
+        this.transactor = transactor;
+    }
+
+    @Override
+    public void recordAlive(long run, String host) {
+        transactor.update("record a running node", ALIVE, run, TextColumns.truncate(host, 255));
+    }
+
+    @Override
+    public void recordCleanStop(long run) {
+        transactor.update(
+                "record a clean stop",
+                "UPDATE node_run SET is_stopped = TRUE, seen_at = UTC_TIMESTAMP(3) WHERE id = ?",
+                run);
+    }
+
+    @Override
+    public void forget(Duration age) {
+        transactor.update(
+                "forget old crashes",
+                "DELETE FROM node_run WHERE seen_at < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND",
+                age);
+    }
+
+    @Override
+    public List<Run> runs() {
+        return transactor.list(
+                "list the nodes' processes",
+                row -> new Run(
+                        row.getString("host"),
+                        Duration.ofMillis(row.getLong("started_millis")),
+                        Duration.ofMillis(row.getLong("seen_millis")),
+                        row.getBoolean("is_stopped")),
+                RUNS);
+    }
+}

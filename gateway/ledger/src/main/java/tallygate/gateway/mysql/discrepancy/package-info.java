@@ -1,5 +1,0 @@
-/** Stores discrepancies. */
-@NullMarked
-package tallygate.gateway.mysql.discrepancy;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** SQL that links the events of a payment and keeps its ledger. */
-@NullMarked
-package tallygate.gateway.mysql.payment;
-
-import org.jspecify.annotations.NullMarked;

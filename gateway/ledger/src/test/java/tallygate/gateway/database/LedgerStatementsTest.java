@@ -1,0 +1,21 @@
+package tallygate.gateway.database;
+
+import tallygate.gateway.ledger.store.LedgerStores;
+
+class LedgerStatementsTest extends StatementsContract {
+    LedgerStatementsTest() {
+        super(
+                LedgerStores.class,
+                "DiscrepancySql.CONCERNED",
+                "DiscrepancySql.SELECT",
+                "EntryRows.COLUMNS",
+                "EntryRows.SELECT",
+                "EntryWriter.INTO",
+                "HandBookings.SELECT",
+                "HandQuestions.SELECT",
+                "Hit.SELECT",
+                "MySqlGapReports.INQUIRY",
+                "MySqlLedgerStore.SELECT",
+                "RelatedTasks.FIND");
+    }
+}

@@ -1,0 +1,5 @@
+/** Connections, transactions, parameter binding and error classification. */
+@NullMarked
+package tallygate.gateway.jdbc;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Migrations, and the check that a schema can take them. */
-@NullMarked
-package tallygate.gateway.mysql.schema;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package tallygate.gateway.mysql;
-
-import tallygate.gateway.mysql.reconcile.ReconcileStores;
-
-class ReconcileStatementsTest extends StatementsContract {
-    ReconcileStatementsTest() {
-        super(ReconcileStores.class, "CertificateSql.TASK_TOTALS");
-    }
-}

@@ -1,0 +1,5 @@
+/** SQL for sagas. */
+@NullMarked
+package tallygate.gateway.saga.sql;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Creates the stores of sagas. */
+@NullMarked
+package tallygate.gateway.saga.wiring;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package tallygate.gateway.mysql;
-
-import tallygate.gateway.mysql.saga.SagaStores;
-
-class SagaStatementsTest extends StatementsContract {
-    SagaStatementsTest() {
-        super(SagaStores.class);
-    }
-}
