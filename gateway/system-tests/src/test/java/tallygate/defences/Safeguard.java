@@ -138,7 +138,7 @@ public enum Safeguard {
             "filter.endpoint().ifPresent(endpoint -> add.accept(\" AND t.endpoint = ?\", endpoint));",
             "filter.endpoint().ifPresent(endpoint -> add.accept(\" AND ? = '' AND t.endpoint = '\" + endpoint + \"'\","
                     + " \"\"));",
-            "gateway.mysql.TimeRangeScanTest#treatsFilterTextAsLiteral"),
+            "gateway.database.TimeRangeScanTest#treatsFilterTextAsLiteral"),
     CONTENT_SECURITY_POLICY(
             "gateway/admin:gateway/admin/web/SecurityHeaders",
             "\"default-src 'none'; script-src 'self';",
@@ -183,12 +183,12 @@ public enum Safeguard {
             "gateway/core:gateway/encryption/PayloadCipher",
             "return new Ciphertext(key.id(), Gcm.encrypt(key.secret(), plain, aad));",
             "return new Ciphertext(0 * key.id(), plain);",
-            "gateway.mysql.EncryptedPayloadTest#encryptsAllPayloadColumnsAndReadsThemBack"),
+            "gateway.database.EncryptedPayloadTest#encryptsAllPayloadColumnsAndReadsThemBack"),
     CIPHERTEXT_ROW_BINDING(
             "gateway/core:gateway/encryption/Gcm",
             "        cipher.updateAAD(aad);\n",
             "",
-            "gateway.mysql.EncryptedPayloadTest#parksTaskWithSwappedCiphertext"),
+            "gateway.database.EncryptedPayloadTest#parksTaskWithSwappedCiphertext"),
     CANONICAL_PATH_CHECK(
             "gateway/core:gateway/ingest/EndpointRouter",
             "return slash < 0 || CanonicalPath.is(path) ? match : Optional.empty();",
@@ -333,10 +333,10 @@ public enum Safeguard {
             "if (isApproved && open.requestedBy().isEmpty())",
             "gateway.admin.console.ConsoleAccessTest#resendNeedsAnotherUsersApproval"),
     AUDIT_ROW_HASH(
-            "gateway/platform:gateway/audit/MySqlAuditChainStore",
+            "gateway/platform:gateway/audit/AuditChainStore",
             "boolean isIntact = Arrays.equals(link.own(), link.digest(last, expected));",
             "boolean isIntact = link.own().length > 0;",
-            "gateway.mysql.audit.AuditChainTest#locatesEachKindOfTampering");
+            "gateway.audit.AuditChainTest#locatesEachKindOfTampering");
 
     @SuppressWarnings("ImmutableEnumChecker") // A patch is immutable.
     private final SourcePatch patch;

@@ -1,5 +1,7 @@
 package tallygate.project;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -31,6 +33,8 @@ import tallygate.callback.provider.VerificationResult;
 import tallygate.callback.provider.read.Decimals;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.ingest.commit.DedupCache;
+import tallygate.gateway.jdbc.JdbcSession;
+import tallygate.gateway.jdbc.Transactor;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.intake.Insertion;
 
@@ -49,24 +53,27 @@ class ArchitectureTest {
 
     /**
      * The packages of its own module that a package may use; one paragraph for each module that has several. Maven
-     * enforces the order of the modules.
+     * enforces the order of the modules. A subpackage {@code store} has transactions that span features, and may use any.
      */
     private static final String DEPENDENCIES = """
         alert: text
-        audit: alert
+        audit: alert jdbc runtime text
         embedded:
+        jdbc: runtime text
         privacy: alert runtime text
         runtime: alert text trace
+        schema: jdbc runtime
         text:
         trace:
 
+        encryption: task
         history: task
         http:
-        ingest: history http publicurl task
+        ingest: encryption history http publicurl task
         local: task
-        node: ingest task
+        node: encryption ingest task
         publicurl:
-        task:
+        task: encryption
         worker: history task
 
         confirm: discrepancy ledger provider
@@ -76,11 +83,12 @@ class ArchitectureTest {
         order: ledger payment
         payment: discrepancy ledger provider
         probe: discrepancy forwarding ledger payment
-        provider:
+        provider: ledger
         response: discrepancy ledger
         selection: discrepancy forwarding ledger payment
 
         admin: identity operations
+        approval: identity operations
         identity:
         operations: identity
         """;
@@ -92,7 +100,7 @@ class ArchitectureTest {
                 .that()
                 .doNotBelongToAnyOf(Alert.class)
                 .and()
-                .resideOutsideOfPackage("tallygate.gateway.mysql..")
+                .resideOutsideOfPackage("tallygate.gateway.node")
                 .should()
                 .callConstructor(Alert.class, String.class, String.class, Alert.Severity.class, String.class, Map.class)
                 .check(classes);
@@ -101,14 +109,15 @@ class ArchitectureTest {
     @ArchTest
     static void packagesUseOnlyTheirAllowedDependencies(JavaClasses classes) {
         Set<String> withRule = new TreeSet<>(
-                Set.of("bootstrap", "cli", "command", "core", "json", "mysql", "platform", "reconcile", "saga"));
+                Set.of("bootstrap", "cli", "command", "core", "database", "json", "platform", "reconcile", "saga"));
         for (String module : DEPENDENCIES.split("\n\n")) {
             List<List<String>> rows =
                     module.lines().map(row -> List.of(row.split("[: ]+"))).toList();
             for (List<String> row : rows) {
                 withRule.add(row.getFirst());
                 noClasses()
-                        .that(resideInAPackage("tallygate.gateway." + row.getFirst() + ".."))
+                        .that(resideInAPackage("tallygate.gateway." + row.getFirst() + "..")
+                                .and(not(resideInAPackage("..store"))))
                         .should()
                         .dependOnClassesThat(resideInAnyPackage(rows.stream()
                                 .map(List::getFirst)
@@ -128,17 +137,9 @@ class ArchitectureTest {
     }
 
     @ArchTest
-    static final ArchRule featuresKnowOnlyTheirStoreInterfaces = noClasses()
-            .that()
-            .resideOutsideOfPackages(
-                    "tallygate.gateway.mysql..", "tallygate.gateway.bootstrap..", "tallygate.gateway.cli..")
-            .should()
-            .dependOnClassesThat(resideInAPackage("tallygate.gateway.mysql.."));
-
-    @ArchTest
     static final ArchRule wiringKnowsNoCommand = noClasses()
             .that()
-            .resideInAnyPackage("tallygate.gateway.mysql..", "tallygate.gateway.bootstrap..")
+            .resideInAnyPackage("tallygate.gateway.database..", "tallygate.gateway.bootstrap..")
             .should()
             .dependOnClassesThat(resideInAPackage("tallygate.gateway.cli.."));
 
@@ -195,20 +196,35 @@ class ArchitectureTest {
     static final ArchRule noCycles =
             slices().matching("tallygate.(**)").should().beFreeOfCycles();
 
+    /** Packages that are all SQL. The last five work on the user's database. */
+    private static final DescribedPredicate<JavaClass> SQL_PACKAGES = resideInAnyPackage(
+            "..store",
+            "..sql",
+            "..wiring",
+            "tallygate.gateway.approval",
+            "tallygate.gateway.core",
+            "tallygate.gateway.database..",
+            "tallygate.gateway.encryption",
+            "tallygate.gateway.jdbc",
+            "tallygate.gateway.schema",
+            "tallygate.gateway.local..",
+            "tallygate.callback.receiver..",
+            "tallygate.callback.guard..",
+            "tallygate.callback.participant..",
+            "tallygate.loadtest..");
+
+    /** The other classes that run SQL. Each is a store, or a part of one. */
+    private static final String STORE_NAMES =
+            "MySql.*|.*(Store|Sql|Rows)|CustomerSearch|EntryScan|Grants|HourSummaries|ImportedTasks|OrderQuestions|PaymentClaim|PaymentLineReader|PaymentList|PaymentOrder|Purchases|RefusedTasks|RejectedPayments|RelatedTasks|Relatives|RequesterRights|Rights|SummarySearch|SuspectList|TaskImport|TaskIndexScan|Timeline|WebhookHistory";
+
     @ArchTest
-    static final ArchRule jdbcOnlyInMysql = noClasses()
-            .that()
-            .resideOutsideOfPackages(
-                    "tallygate.gateway.mysql..",
-                    // These work on the user's database.
-                    "tallygate.gateway.local..",
-                    "tallygate.callback.receiver..",
-                    "tallygate.callback.guard..",
-                    "tallygate.callback.participant..",
-                    "tallygate.loadtest..")
+    static final ArchRule onlyStoresUseJdbc = noClasses()
+            .that(not(SQL_PACKAGES))
+            .and()
+            .haveNameNotMatching(".*\\.(" + STORE_NAMES + ")(\\$.*)?")
             .should()
-            .dependOnClassesThat(
-                    resideInAnyPackage("java.sql..", "javax.sql..", "com.zaxxer.hikari..", "org.flywaydb.."));
+            .dependOnClassesThat(resideInAnyPackage("java.sql..", "javax.sql..", "com.zaxxer.hikari..")
+                    .or(belongToAnyOf(Transactor.class, JdbcSession.class)));
 
     /** The management listener closes connections, which Armeria gives it only as Netty's. */
     @ArchTest
@@ -265,7 +281,7 @@ class ArchitectureTest {
                             // Only setObject can say that bytes are a blob; this method is given nothing but bytes.
                             && !call.getOrigin()
                                     .getFullName()
-                                    .equals("tallygate.gateway.mysql.jdbc.Params.add([B, int)")));
+                                    .equals("tallygate.gateway.jdbc.Params.add([B, int)")));
 
     @ArchTest
     static final ArchRule clocksAreInjected = noClasses()

@@ -36,7 +36,7 @@ class TaskStateMachineTest {
                 .contains("WorkSql.java", "BookingUpdates.java", "OperatorUpdates.java");
         assertThat(changing)
                 .extracting(Path::getParent)
-                .containsOnly(Path.of("gateway/core/src/main/java/tallygate/gateway/mysql/task"));
+                .containsOnly(Path.of("gateway/core/src/main/java/tallygate/gateway/task/store"));
     }
 
     @Test

@@ -38,8 +38,8 @@ import tallygate.gateway.payment.hand.AdjustmentPlanner;
 import tallygate.gateway.payment.hand.HandActions;
 import tallygate.gateway.payment.store.Corrections;
 import tallygate.gateway.payment.store.HandBookings;
+import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.payment.store.LedgerTaskInserts;
-import tallygate.gateway.payment.store.MySqlLedgerStore;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.TaskIds;
@@ -170,7 +170,7 @@ final class AdjustHandler extends ActionHandler<Adjust> {
         HandBooking asTyped = booking(typed, tasks.of(typed, endpoint, false).getFirst());
         Set<Payment> named = new LinkedHashSet<>();
         for (String account : accounts) {
-            MySqlLedgerStore.payments(session, account, List.of(asTyped.effect().lookupKey(), typed.paymentId()))
+            LedgerStore.payments(session, account, List.of(asTyped.effect().lookupKey(), typed.paymentId()))
                     .forEach((id, payment) -> named.add(payment.periodOf(id)));
         }
         List<Payment> neighbours = table.neighbours(asTyped, accounts);

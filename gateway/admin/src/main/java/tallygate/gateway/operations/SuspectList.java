@@ -13,7 +13,7 @@ import tallygate.gateway.jdbc.JdbcSession;
 import tallygate.gateway.operations.RevocationStore.Saga;
 import tallygate.gateway.operations.RevocationStore.Suspects;
 import tallygate.gateway.payment.Payment;
-import tallygate.gateway.payment.store.MySqlLedgerStore;
+import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskRow;
@@ -110,7 +110,7 @@ final class SuspectList {
                         Collectors.mapping(task -> task.payment().paymentId(), Collectors.toSet())));
         Set<TaskId> rejected = new HashSet<>();
         for (Map.Entry<String, Set<String>> account : ids.entrySet()) {
-            for (Payment payment : MySqlLedgerStore.intactPayments(session, account.getKey(), account.getValue())) {
+            for (Payment payment : LedgerStore.intactPayments(session, account.getKey(), account.getValue())) {
                 payment.members().stream()
                         .filter(member -> payment.isVoided(member.eventId()))
                         .forEach(member -> rejected.add(member.task()));

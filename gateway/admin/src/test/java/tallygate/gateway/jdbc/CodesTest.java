@@ -51,7 +51,7 @@ class CodesTest {
     @Test
     void everyNameInTheStoresIsKnown() {
         List<Path> sources = Repository.applicationSources().stream()
-                .filter(file -> file.toString().contains("/gateway/mysql/") && !file.endsWith("Codes.java"))
+                .filter(file -> Repository.text(file).contains("import tallygate.gateway.jdbc."))
                 .toList();
         assertThat(sources).isNotEmpty();
         for (Path source : sources) {

@@ -12,7 +12,6 @@ import java.util.function.Supplier;
 import tallygate.gateway.alert.AlertLedger;
 import tallygate.gateway.alert.TrackedIncident;
 import tallygate.gateway.audit.AuditChainStore;
-import tallygate.gateway.audit.MySqlAuditChainStore;
 import tallygate.gateway.encryption.AttemptResponses;
 import tallygate.gateway.encryption.PayloadCipher;
 import tallygate.gateway.encryption.PayloadKeys;
@@ -21,7 +20,6 @@ import tallygate.gateway.encryption.ShopReasons;
 import tallygate.gateway.encryption.WrappingKeys;
 import tallygate.gateway.history.HistoryStore;
 import tallygate.gateway.history.MySqlHistoryStore;
-import tallygate.gateway.ingest.MySqlRejectedPayments;
 import tallygate.gateway.ingest.RejectedPayments;
 import tallygate.gateway.ingest.store.LiveAccounts;
 import tallygate.gateway.ingest.store.MySqlDuplicateStore;
@@ -36,10 +34,8 @@ import tallygate.gateway.jdbc.Transactor;
 import tallygate.gateway.node.IncidentRows;
 import tallygate.gateway.node.MySqlAlertLedger;
 import tallygate.gateway.node.MySqlNodeStore;
-import tallygate.gateway.node.MySqlRunStore;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.node.RunStore;
-import tallygate.gateway.publicurl.MySqlPublicUrlStore;
 import tallygate.gateway.publicurl.PublicUrlStore;
 import tallygate.gateway.schema.Finding;
 import tallygate.gateway.schema.Migrations;
@@ -47,13 +43,11 @@ import tallygate.gateway.schema.OlderNodes;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.intake.AccountStore;
 import tallygate.gateway.task.intake.DuplicateStore;
 import tallygate.gateway.task.intake.IntakeStore;
 import tallygate.gateway.task.intake.MissedWebhookStore;
-import tallygate.gateway.task.intake.MySqlAccounts;
-import tallygate.gateway.task.intake.MySqlMissedWebhookStore;
 import tallygate.gateway.task.intake.MySqlRejectedStore;
-import tallygate.gateway.task.intake.MySqlWebhookHistory;
 import tallygate.gateway.task.intake.RejectedStore;
 import tallygate.gateway.task.intake.WebhookHistory;
 import tallygate.gateway.task.store.BackoffStore;
@@ -66,7 +60,6 @@ import tallygate.gateway.task.store.LaneIds;
 import tallygate.gateway.task.store.LateResultLease;
 import tallygate.gateway.task.store.MySqlAdminStore;
 import tallygate.gateway.task.store.MySqlArrivalStore;
-import tallygate.gateway.task.store.MySqlBackoffStore;
 import tallygate.gateway.task.store.MySqlLaneStore;
 import tallygate.gateway.task.store.MySqlProbeStore;
 import tallygate.gateway.task.store.MySqlWorkStore;
@@ -109,7 +102,7 @@ public class CoreStores implements AutoCloseable {
         this.nanos = nanos;
         this.connector = new ConnectionFactory(settings);
         this.pool = new ConnectionPool(settings, connector);
-        this.missedWebhooks = new MySqlMissedWebhookStore(pool);
+        this.missedWebhooks = new MissedWebhookStore(pool);
         this.urgent = new ShortDeadline(pool, settings, nanos);
         connectionLossListeners.add(pool::validateNextConnections);
         this.lanes = new LaneIds(pool);
@@ -207,7 +200,7 @@ public class CoreStores implements AutoCloseable {
     }
 
     public RejectedPayments rejectedPayments() {
-        return new MySqlRejectedPayments(pool, rejected());
+        return new RejectedPayments(pool, rejected());
     }
 
     public ShopReasons reasons() {
@@ -256,7 +249,7 @@ public class CoreStores implements AutoCloseable {
     }
 
     public PublicUrlStore publicUrls() {
-        return new MySqlPublicUrlStore(pool);
+        return new PublicUrlStore(pool);
     }
 
     public NodeStore nodes() {
@@ -264,15 +257,15 @@ public class CoreStores implements AutoCloseable {
     }
 
     public BackoffStore backoff() {
-        return new MySqlBackoffStore(pool);
+        return new BackoffStore(pool);
     }
 
     public RunStore runs() {
-        return new MySqlRunStore(pool);
+        return new RunStore(pool);
     }
 
     public WebhookHistory webhookHistory() {
-        return new MySqlWebhookHistory(pool);
+        return new WebhookHistory(pool);
     }
 
     public MissedWebhookStore missedWebhooks() {
@@ -280,7 +273,7 @@ public class CoreStores implements AutoCloseable {
     }
 
     public AuditChainStore auditChain() {
-        return new MySqlAuditChainStore(pool);
+        return new AuditChainStore(pool);
     }
 
     /** The open alerts of all live nodes, oldest first. */
@@ -298,8 +291,8 @@ public class CoreStores implements AutoCloseable {
         return new MySqlAlertLedger(pool, incarnation);
     }
 
-    public MySqlAccounts accounts() {
-        return new MySqlAccounts(pool);
+    public AccountStore accounts() {
+        return new AccountStore(pool);
     }
 
     /** Connections that are kept outside the pool. */

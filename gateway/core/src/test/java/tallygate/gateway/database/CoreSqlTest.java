@@ -84,7 +84,8 @@ class CoreSqlTest {
 
     private static List<Path> stores(String folder) {
         return Repository.applicationSources().stream()
-                .filter(file -> file.toString().matches(folder + "/.*/gateway/mysql/.*"))
+                .filter(file -> file.toString().matches(folder + "/.*")
+                        && Repository.text(file).contains("tallygate.gateway.jdbc"))
                 .toList();
     }
 }

@@ -4,6 +4,6 @@ import tallygate.gateway.core.CoreStores;
 
 class CoreStatementsTest extends StatementsContract {
     CoreStatementsTest() {
-        super(CoreStores.class, "MySqlRejectedPayments.MISSING", "ShopReasons.INSERT", "TaskStates.UNAPPLIED_ATTEMPTS");
+        super(CoreStores.class, "RejectedPayments.MISSING", "ShopReasons.INSERT", "TaskStates.UNAPPLIED_ATTEMPTS");
     }
 }

@@ -30,8 +30,8 @@ import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.operations.RetentionStore;
 import tallygate.gateway.payment.query.Period;
 import tallygate.gateway.payment.query.VerifyCursor;
+import tallygate.gateway.payment.store.LedgerCheckStore;
 import tallygate.gateway.payment.store.LedgerDifferences;
-import tallygate.gateway.payment.store.MySqlLedgerCheckStore;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.TaskId;
@@ -350,7 +350,7 @@ class LedgerCheckFlowTest {
                 Duration.ofSeconds(30),
                 System::nanoTime,
                 () -> {})) {
-            var store = new MySqlLedgerCheckStore(connection, MySqlDiscrepancyStore.WRITER);
+            var store = new LedgerCheckStore(connection, MySqlDiscrepancyStore.WRITER);
             var day = new Period(paid.minus(Duration.ofHours(12)), paid.plus(Duration.ofHours(12)));
             int payments = 0;
             for (var next = Optional.of(VerifyCursor.start(gateway.now())); next.isPresent(); ) {

@@ -30,17 +30,15 @@ import tallygate.gateway.jdbc.ConnectionFactory;
 import tallygate.gateway.jdbc.DedicatedConnection;
 import tallygate.gateway.jdbc.Params;
 import tallygate.gateway.operations.OperatorAction;
-import tallygate.gateway.order.MySqlPaymentList;
 import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentList;
 import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.payment.query.Period;
 import tallygate.gateway.payment.query.RebuildPreview;
 import tallygate.gateway.payment.query.VerifyCursor;
+import tallygate.gateway.payment.store.LedgerCheckStore;
 import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.payment.store.LedgerStore.Cursor;
-import tallygate.gateway.payment.store.MySqlLedgerCheckStore;
-import tallygate.gateway.payment.store.MySqlLedgerStore;
 import tallygate.gateway.task.TaskId;
 
 /** Search and totals in a ledger of more entries than one call reads. Costs are counted in rows read. */
@@ -68,7 +66,7 @@ class LargeLedgerTest {
                 Duration.ofSeconds(30),
                 System::nanoTime,
                 () -> {});
-        payments = new MySqlPaymentList(connection, new PayloadKeys(WrappingKeys.NONE, connection).customers());
+        payments = new PaymentList(connection, new PayloadKeys(WrappingKeys.NONE, connection).customers());
         // Forty hours, from two days ago. Every hundredth entry is a test.
         gateway.execute("""
             INSERT INTO ledger_entry (occurred_at, effect_key, account, provider, kind, delta_minor, currency, order_id, payment_id,
@@ -171,7 +169,7 @@ class LargeLedgerTest {
             VALUES (UTC_TIMESTAMP() - INTERVAL 400 DAY, 'shop:%1$s:rare', 'shop', 'stripe', '%1$s', %2$d, 'EUR', 'Rare', 'pi_rare', 0, 0, 0, UTC_TIMESTAMP())
             """.formatted(kind, minor));
         try {
-            new MySqlLedgerStore(connection).checkSums(Period.ALWAYS);
+            new LedgerStore(connection).checkSums(Period.ALWAYS);
             assertThat(listCheaply(state, null).lines())
                     .extracting(PaymentLine::order)
                     .containsExactly("Rare");
@@ -181,7 +179,7 @@ class LargeLedgerTest {
                     .containsExactly("Rare");
         } finally {
             gateway.execute("DELETE FROM ledger_entry WHERE order_id = 'Rare'");
-            new MySqlLedgerStore(connection).checkSums(Period.ALWAYS);
+            new LedgerStore(connection).checkSums(Period.ALWAYS);
             summarise();
         }
     }
@@ -221,7 +219,7 @@ class LargeLedgerTest {
 
         for (int round = 0; round < 2; round++) {
             long before = rowsRead();
-            assertThat(new MySqlLedgerStore(connection).page(filter, Optional.empty(), 50))
+            assertThat(new LedgerStore(connection).page(filter, Optional.empty(), 50))
                     .extracting(LedgerRow::order)
                     .containsExactly("Lately-A");
             assertThat(rowsRead() - before).isLessThan(ENTRIES / 10);
@@ -261,7 +259,7 @@ class LargeLedgerTest {
               FROM %s s
             """.formatted(Numbers.of(1, hours)));
         try {
-            new MySqlLedgerStore(connection).checkSums(Period.ALWAYS);
+            new LedgerStore(connection).checkSums(Period.ALWAYS);
             assertThat(all("seldom", 7)).hasSize(hours / 30);
             summarise();
 
@@ -316,7 +314,7 @@ class LargeLedgerTest {
         gateway.execute(change);
         var lastStep =
                 new VerifyCursor(VerifyCursor.Step.TASKS, gateway.now(), 0, 0, Long.toString(Long.MAX_VALUE / 2));
-        var check = new MySqlLedgerCheckStore(connection, MySqlDiscrepancyStore.WRITER);
+        var check = new LedgerCheckStore(connection, MySqlDiscrepancyStore.WRITER);
 
         for (Optional<VerifyCursor> next = Optional.of(lastStep); next.isPresent(); ) {
             next = check.verify(next.get(), Period.ALWAYS).next();
@@ -350,7 +348,7 @@ class LargeLedgerTest {
         for (boolean isTest : List.of(true, false)) {
             long before = rowsRead();
             var period = new Period(from, until);
-            Map<String, List<LedgerStore.Sum>> sums = new MySqlLedgerStore(connection)
+            Map<String, List<LedgerStore.Sum>> sums = new LedgerStore(connection)
                     .sums(List.of(period), isTest).get(period).stream()
                             .collect(Collectors.groupingBy(sum -> sum.amount().currency()));
             read = rowsRead() - before;
@@ -422,8 +420,8 @@ class LargeLedgerTest {
         gateway.execute("UPDATE payment SET state = 0x" + older + record);
 
         long before = rowsRead();
-        RebuildPreview preview = new MySqlLedgerCheckStore(connection, MySqlDiscrepancyStore.WRITER)
-                .previewRebuild("shop:pi_Moved-A", "");
+        RebuildPreview preview =
+                new LedgerCheckStore(connection, MySqlDiscrepancyStore.WRITER).previewRebuild("shop:pi_Moved-A", "");
         long read = rowsRead() - before;
         // The other tests expect a ledger without corrections.
         gateway.execute("DELETE FROM ledger_entry WHERE payment_id = 'pi_Moved-A'");

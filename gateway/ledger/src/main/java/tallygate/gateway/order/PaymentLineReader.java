@@ -30,7 +30,7 @@ import tallygate.gateway.ledger.Money;
 import tallygate.gateway.order.PaymentSummary.Movement;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.query.LedgerRow.Delivery;
-import tallygate.gateway.payment.store.MySqlLedgerStore;
+import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.TaskId;
@@ -141,7 +141,7 @@ final class PaymentLineReader {
     /** Leaves out a damaged payment, which the ledger's check reports, so that the others are still listed. */
     private void load(String account, List<String> ids, Map<Id, Payment> into) throws SQLException {
         try {
-            MySqlLedgerStore.payments(session, account, ids)
+            LedgerStore.payments(session, account, ids)
                     .forEach((id, payment) -> into.put(new Id(account, id), payment.periodOf(id)));
         } catch (IllegalArgumentException _) {
             if (ids.size() > 1) {
@@ -154,7 +154,7 @@ final class PaymentLineReader {
     private Map<TaskId, RouteDelivery> tasks(List<TaskId> ids) throws SQLException {
         Map<TaskId, RouteDelivery> tasks = new HashMap<>();
         Batches.forEach(session, TASKS, ids, row -> {
-            Delivery delivery = MySqlLedgerStore.delivery(row);
+            Delivery delivery = LedgerStore.delivery(row);
             boolean isOriginal = (row.getInt("payment_flags") & PaymentFlag.ORIGINAL_FORMAT.bit()) != 0;
             tasks.put(
                     new TaskId(row.getLong("id")),

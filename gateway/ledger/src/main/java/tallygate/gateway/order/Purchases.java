@@ -13,7 +13,7 @@ import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.ledger.Subscriptions;
 import tallygate.gateway.payment.Purchase;
-import tallygate.gateway.payment.store.MySqlLedgerStore;
+import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.task.EffectKeys;
 
 /** Reads an order's payments from the ledger, without the renewals of subscriptions. */
@@ -81,7 +81,7 @@ public final class Purchases {
 
     private static boolean isRenewal(JdbcSession session, Purchase purchase, List<Line> lines) throws SQLException {
         return lines.stream().anyMatch(Line::mayRecur)
-                || MySqlLedgerStore.intactPayments(session, purchase.account(), List.of(purchase.id())).stream()
+                || LedgerStore.intactPayments(session, purchase.account(), List.of(purchase.id())).stream()
                         .flatMap(payment -> payment.facts().stream())
                         .anyMatch(fact -> Subscriptions.isRecurring(fact.keys()));
     }

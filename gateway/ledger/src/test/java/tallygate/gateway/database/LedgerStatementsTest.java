@@ -14,8 +14,8 @@ class LedgerStatementsTest extends StatementsContract {
                 "HandBookings.SELECT",
                 "HandQuestions.SELECT",
                 "Hit.SELECT",
-                "MySqlGapReports.INQUIRY",
-                "MySqlLedgerStore.SELECT",
+                "GapReports.INQUIRY",
+                "LedgerStore.SELECT",
                 "RelatedTasks.FIND");
     }
 }

@@ -232,7 +232,7 @@ public final class ReconciliationFactory {
                 newIds,
                 config.get().dedup().memory(),
                 runtime.clock(),
-                stores.reconcile().importedTasks());
+                stores.reconcile().importedTasks()::mayHaveBooked);
     }
 
     private InquiryProcessor.Schedule schedule() {

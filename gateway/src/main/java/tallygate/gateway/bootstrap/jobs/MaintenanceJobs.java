@@ -51,7 +51,7 @@ import tallygate.gateway.reconcile.recovery.WebhookSettingsCheck;
 import tallygate.gateway.reconcile.run.ApprovedDeliveriesJob;
 import tallygate.gateway.reconcile.run.MovementRules;
 import tallygate.gateway.reconcile.run.WaitingDaysJob;
-import tallygate.gateway.reconcile.store.MySqlOrderCheckStore;
+import tallygate.gateway.reconcile.store.OrderCheckStore;
 import tallygate.gateway.response.ResponseForms;
 import tallygate.gateway.runtime.BackgroundJob;
 import tallygate.gateway.runtime.JobScheduler;
@@ -316,8 +316,8 @@ public final class MaintenanceJobs implements AutoCloseable {
         var orders = stores.reconcile().orderChecks();
         jobs.schedulePaced(
                 "order-checks",
-                MySqlOrderCheckStore.INTERVAL,
-                () -> orders.step() ? NextRun.NOW : NextRun.after(MySqlOrderCheckStore.INTERVAL));
+                OrderCheckStore.INTERVAL,
+                () -> orders.step() ? NextRun.NOW : NextRun.after(OrderCheckStore.INTERVAL));
         var discrepancies = new OpenDiscrepanciesJob(
                 stores.discrepancies(), stores.responseForms(), runtime.alerts(), runtime.meters());
         jobs.schedulePaced("open-discrepancies", OpenDiscrepanciesJob.INTERVAL, discrepancies::step);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.config.EndpointConfig;
-import tallygate.gateway.task.intake.MySqlAccounts;
+import tallygate.gateway.task.intake.AccountStore;
 
 /**
  * Accounts with unfinished or recent tasks that no endpoint names.
@@ -20,7 +20,7 @@ import tallygate.gateway.task.intake.MySqlAccounts;
 public record OrphanedAccounts(List<String> renamed, List<String> removed) {
     private static final Duration RECENT = Duration.ofDays(30);
 
-    public static OrphanedAccounts find(MySqlAccounts accounts, List<EndpointConfig> endpoints, Instant now) {
+    public static OrphanedAccounts find(AccountStore accounts, List<EndpointConfig> endpoints, Instant now) {
         Set<String> known = new HashSet<>(Set.of("shop"));
         for (EndpointConfig endpoint : endpoints) {
             known.add(endpoint.account());

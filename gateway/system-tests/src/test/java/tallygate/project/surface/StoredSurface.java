@@ -68,9 +68,9 @@ final class StoredSurface {
             "gateway.ingest.UnsignedNotifications.PREFIX",
             "gateway.ledger.Fact.ADJUSTMENT_PREFIX",
             "gateway.ledger.Fact.BY_HAND_PREFIX",
-            "gateway.mysql.approval.EditPayloadHandler.SEPARATOR",
-            "gateway.mysql.approval.RevokeKeyHandler.SEPARATOR",
-            "gateway.mysql.jdbc.IdColumns.PREFIX",
+            "gateway.approval.EditPayloadHandler.SEPARATOR",
+            "gateway.approval.RevokeKeyHandler.SEPARATOR",
+            "gateway.jdbc.IdColumns.PREFIX",
             "gateway.text.FormerErrors.BOOKED_BY_HAND",
             "gateway.text.FormerErrors.WITHDRAWN",
             "gateway.operations.AdjustmentTasks.EVENT_TYPE",
@@ -202,7 +202,7 @@ final class StoredSurface {
         // timeline event.
         messageKeys("findings").forEach(key -> surface.add("message", key));
         messageKeys("outcomes").forEach(key -> surface.add("message", key));
-        Set<String> ofApprovals = classes.literals(GATEWAY + "mysql.approval.");
+        Set<String> ofApprovals = classes.literals(GATEWAY + "approval.");
         Set<String> ofGateway = classes.literals(GATEWAY);
         for (String key : messageKeys("console")) {
             String code = key.substring(key.indexOf('.') + 1);

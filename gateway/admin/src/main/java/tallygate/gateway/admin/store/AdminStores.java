@@ -21,17 +21,10 @@ import tallygate.gateway.identity.MySqlIdentityStore;
 import tallygate.gateway.identity.MySqlTokenStore;
 import tallygate.gateway.identity.TokenStore;
 import tallygate.gateway.identity.oidc.LoginAttemptStore;
-import tallygate.gateway.identity.oidc.MySqlLoginAttemptStore;
 import tallygate.gateway.jdbc.DatabaseSettings;
 import tallygate.gateway.operations.AdjustmentTasks;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.BulkStore;
-import tallygate.gateway.operations.MySqlBulkStore;
-import tallygate.gateway.operations.MySqlOperationsStore;
-import tallygate.gateway.operations.MySqlRetentionStore;
-import tallygate.gateway.operations.MySqlRevocationStore;
-import tallygate.gateway.operations.MySqlShopStore;
-import tallygate.gateway.operations.MySqlTaskImport;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.RetentionStore;
 import tallygate.gateway.operations.RevocationStore;
@@ -53,7 +46,7 @@ public class AdminStores extends SagaStores {
 
     @Override
     protected List<String> otherWork() {
-        return Stream.concat(super.otherWork().stream(), Stream.of(MySqlBulkStore.ANY_RUNNING))
+        return Stream.concat(super.otherWork().stream(), Stream.of(BulkStore.ANY_RUNNING))
                 .toList();
     }
 
@@ -81,7 +74,7 @@ public class AdminStores extends SagaStores {
     }
 
     public ShopStore shop() {
-        return new MySqlShopStore(pool, new AttemptResponses(cipher));
+        return new ShopStore(pool, new AttemptResponses(cipher));
     }
 
     public MySqlFormStore responseForms() {
@@ -89,11 +82,11 @@ public class AdminStores extends SagaStores {
     }
 
     public TaskImport taskImport() {
-        return new MySqlTaskImport(pool, cipher);
+        return new TaskImport(pool, cipher);
     }
 
     public RetentionStore retention() {
-        return new MySqlRetentionStore(pool);
+        return new RetentionStore(pool);
     }
 
     public IdentityStore identity() {
@@ -101,7 +94,7 @@ public class AdminStores extends SagaStores {
     }
 
     public LoginAttemptStore attempts() {
-        return new MySqlLoginAttemptStore(pool);
+        return new LoginAttemptStore(pool);
     }
 
     public TokenStore tokens() {
@@ -121,15 +114,15 @@ public class AdminStores extends SagaStores {
     }
 
     public BulkStore bulk() {
-        return new MySqlBulkStore(pool);
+        return new BulkStore(pool);
     }
 
     public RevocationStore revocations() {
-        return new MySqlRevocationStore(pool);
+        return new RevocationStore(pool);
     }
 
     public OperationsStore operations() {
-        return new MySqlOperationsStore(pool, cipher);
+        return new OperationsStore(pool, cipher);
     }
 
     public IdempotencyStore idempotency() {

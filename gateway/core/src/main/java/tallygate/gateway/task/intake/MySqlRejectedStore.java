@@ -233,7 +233,7 @@ public final class MySqlRejectedStore implements RejectedStore {
     public int purge(int limit) {
         return transactor.autocommit("purge rejected", session -> {
             session.update(RejectedSql.PURGE_TALLIES, limit);
-            session.update(MySqlMissedWebhookStore.PURGE, limit);
+            session.update(MissedWebhookStore.PURGE, limit);
             return session.update(RejectedSql.PURGE, limit);
         });
     }

@@ -28,7 +28,7 @@ import tallygate.gateway.task.admin.DuplicateCount;
 import tallygate.gateway.task.admin.StateChange;
 import tallygate.gateway.task.admin.TaskCounts;
 import tallygate.gateway.task.admin.TaskQuery;
-import tallygate.gateway.task.intake.MySqlAccounts;
+import tallygate.gateway.task.intake.AccountStore;
 
 /** Reads tasks and applies manual changes, each in one transaction with its audit entry. */
 public final class MySqlAdminStore implements AdminStore {
@@ -97,7 +97,7 @@ public final class MySqlAdminStore implements AdminStore {
         return transactor.read("list tasks", session -> {
             TaskFilter filter = TaskFilter.of(query);
             if (query.eventId().isPresent()) {
-                filter.ofSources(MySqlAccounts.sources(session));
+                filter.ofSources(AccountStore.sources(session));
             }
             Optional<TaskId> end = query.isUnindexed() ? end(session, query) : Optional.empty();
             end.ifPresent(filter::downTo);

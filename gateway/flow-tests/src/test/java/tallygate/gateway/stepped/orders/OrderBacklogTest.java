@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.jdbc.ConnectionFactory;
 import tallygate.gateway.jdbc.DedicatedConnection;
 import tallygate.gateway.jdbc.Transactor;
-import tallygate.gateway.reconcile.recovery.MySqlOrderQuestionStore;
+import tallygate.gateway.reconcile.recovery.OrderQuestionStore;
 
 /** An account with more abandoned orders than its pace can ask about. */
 @Tag("slow")
@@ -77,7 +77,7 @@ class OrderBacklogTest {
                 ofSeconds(30),
                 System::nanoTime,
                 () -> {})) {
-            var store = new MySqlOrderQuestionStore(pool);
+            var store = new OrderQuestionStore(pool);
             long before = rowsRead(pool);
 
             assertThat(store.turns(Set.of("pay"), ofSeconds(30))).containsKey("pay");

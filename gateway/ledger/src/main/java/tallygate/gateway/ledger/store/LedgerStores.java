@@ -17,7 +17,6 @@ import tallygate.gateway.forwarding.LateState;
 import tallygate.gateway.forwarding.PaymentOrder;
 import tallygate.gateway.jdbc.DatabaseSettings;
 import tallygate.gateway.jdbc.JdbcSession;
-import tallygate.gateway.order.MySqlPaymentList;
 import tallygate.gateway.order.PaymentList;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.store.BegunRefunds;
@@ -28,18 +27,10 @@ import tallygate.gateway.payment.store.HandBookings;
 import tallygate.gateway.payment.store.LateStates;
 import tallygate.gateway.payment.store.LedgerCheckStore;
 import tallygate.gateway.payment.store.LedgerStore;
-import tallygate.gateway.payment.store.MySqlGapReports;
-import tallygate.gateway.payment.store.MySqlLedgerCheckStore;
-import tallygate.gateway.payment.store.MySqlLedgerStore;
-import tallygate.gateway.payment.store.MySqlPaymentStore;
 import tallygate.gateway.payment.store.PaymentStore;
 import tallygate.gateway.payment.store.RevokedKeys;
 import tallygate.gateway.probe.BalanceStore;
-import tallygate.gateway.probe.MySqlBalanceStore;
-import tallygate.gateway.probe.MySqlOrderProbeStore;
 import tallygate.gateway.probe.OrderProbeStore;
-import tallygate.gateway.selection.MySqlSelectionStore;
-import tallygate.gateway.selection.MySqlStuckEntries;
 import tallygate.gateway.selection.SelectionStore;
 import tallygate.gateway.selection.StuckEntryStore;
 import tallygate.gateway.task.LeasedTask;
@@ -91,7 +82,7 @@ public class LedgerStores extends CoreStores {
     }
 
     public Sandboxes sandboxes() {
-        return liveAccounts.sandboxes(pool, new MySqlLedgerStore(pool)::hasLiveEntry);
+        return liveAccounts.sandboxes(pool, new LedgerStore(pool)::hasLiveEntry);
     }
 
     /** Like {@link #webhookIntake}, but it also books those events before it returns, for routes with default settings. */
@@ -105,12 +96,12 @@ public class LedgerStores extends CoreStores {
     }
 
     public PaymentStore payments(BookingContext context, Supplier<TaskId> newIds) {
-        return new MySqlPaymentStore(pool, isHistoryComplete, DISCREPANCIES, lanes, cipher, context, newIds);
+        return new PaymentStore(pool, isHistoryComplete, DISCREPANCIES, lanes, cipher, context, newIds);
     }
 
     /** A payment store with a dedicated connection, for {@link PaymentStore#bookNew} and {@link PaymentStore#book}. */
     public PaymentStore booker(BookingContext context, Supplier<TaskId> newIds) {
-        return new MySqlPaymentStore(
+        return new PaymentStore(
                 openDedicated("booker", WORK_TIMEOUT).inTransactions(),
                 isHistoryComplete,
                 DISCREPANCIES,
@@ -122,39 +113,39 @@ public class LedgerStores extends CoreStores {
 
     /** A payment store for the one job that books what {@link #booker} has not, such as another node's events. */
     public PaymentStore dueBooker(BookingContext context, Supplier<TaskId> newIds) {
-        return new MySqlPaymentStore(urgent, isHistoryComplete, DISCREPANCIES, lanes, cipher, context, newIds);
+        return new PaymentStore(urgent, isHistoryComplete, DISCREPANCIES, lanes, cipher, context, newIds);
     }
 
     public GapReports gapReports() {
-        return new MySqlGapReports(pool, DISCREPANCIES);
+        return new GapReports(pool, DISCREPANCIES);
     }
 
     public LedgerCheckStore ledgerCheck() {
-        return new MySqlLedgerCheckStore(pool, MySqlDiscrepancyStore.WRITER);
+        return new LedgerCheckStore(pool, MySqlDiscrepancyStore.WRITER);
     }
 
     public StuckEntryStore stuckEntries() {
-        return new MySqlStuckEntries(pool, admin(), discrepancies());
+        return new StuckEntryStore(pool, admin(), discrepancies());
     }
 
     public SelectionStore selections() {
-        return new MySqlSelectionStore(pool, lanes);
+        return new SelectionStore(pool, lanes);
     }
 
     public LedgerStore ledger() {
-        return new MySqlLedgerStore(pool);
+        return new LedgerStore(pool);
     }
 
     public PaymentList paymentList() {
-        return new MySqlPaymentList(pool, keys.customers());
+        return new PaymentList(pool, keys.customers());
     }
 
     public OrderProbeStore orderProbes() {
-        return new MySqlOrderProbeStore(pool);
+        return new OrderProbeStore(pool);
     }
 
     public BalanceStore balances(BookingContext context) {
-        return new MySqlBalanceStore(pool, new BegunRefunds(cipher, context));
+        return new BalanceStore(pool, new BegunRefunds(cipher, context));
     }
 
     public Function<LeasedTask, Optional<LateState>> lateStates() {

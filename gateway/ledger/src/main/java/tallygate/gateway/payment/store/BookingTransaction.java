@@ -428,7 +428,7 @@ final class BookingTransaction {
         report(tools);
         BatchEnds.reportForEndedSenders(session, tools.discrepancies().opener(), booked);
         new RefundedCopies(session, tools.discrepancies(), booked).review();
-        MySqlGapReports.write(session, results);
+        GapReports.write(session, results);
         UndeliveredMovements.scheduleBalances(session, context, booked);
         OrderChecks.addLateBookings(session, booked);
         resolveEarlierFailures(tools);

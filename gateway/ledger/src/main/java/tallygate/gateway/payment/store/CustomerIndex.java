@@ -146,7 +146,7 @@ public final class CustomerIndex {
                 task.fact().keys().forEach(key -> keys.add(PaymentRows.key(account, key)));
             }
         }
-        return MySqlLedgerStore.intactPayments(session, keys);
+        return LedgerStore.intactPayments(session, keys);
     }
 
     /** Follows the re-encryption of a task. */

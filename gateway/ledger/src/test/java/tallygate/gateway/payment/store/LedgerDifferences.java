@@ -54,7 +54,7 @@ public final class LedgerDifferences {
                     }
                 }
             };
-            return in(new MySqlLedgerCheckStore(database, MySqlDiscrepancyStore.WRITER)).stream()
+            return in(new LedgerCheckStore(database, MySqlDiscrepancyStore.WRITER)).stream()
                     .map(found -> found.payment() + ": "
                             + Sentence.clauses(found.details()).english())
                     .toList();

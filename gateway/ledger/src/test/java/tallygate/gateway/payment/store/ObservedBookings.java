@@ -24,7 +24,7 @@ public record ObservedBookings(LedgerStoreRig rig, BookingContext context) {
         Transactor watched = transactor(observer);
         Transactor plain = transactor(() -> {});
         var cipher = new PayloadCipher(new PayloadKeys(WrappingKeys.NONE, plain));
-        return new MySqlPaymentStore(
+        return new PaymentStore(
                 watched,
                 new AtomicBoolean(),
                 MySqlDiscrepancyStore.WRITER,

@@ -30,6 +30,12 @@ import tallygate.signature.RawRequest;
  * arrives after all, a route gets it unless the copy has brought it the same.
  */
 public final class Recovery {
+    /** See {@link ImportedTasks#mayHaveBooked}. */
+    @FunctionalInterface
+    public interface EarlierSystem {
+        boolean mayHaveBooked(String source, PaymentEvent event, Instant occurredAt);
+    }
+
     /** The origin of statement rows whose delivery an operator has asked for. */
     public static final String OPERATOR = "operator";
 
@@ -51,7 +57,7 @@ public final class Recovery {
     private final Supplier<TaskId> ids;
     private final Duration dedupMemory;
     private final InstantSource clock;
-    private final ImportedTasks imported;
+    private final EarlierSystem imported;
 
     /** @param store must not be shared with another caller */
     public Recovery(
@@ -59,7 +65,7 @@ public final class Recovery {
             Supplier<TaskId> ids,
             Duration dedupMemory,
             InstantSource clock,
-            ImportedTasks imported) {
+            EarlierSystem imported) {
         this.store = store;
         this.ids = ids;
         this.dedupMemory = dedupMemory;

@@ -31,7 +31,7 @@ import tallygate.gateway.ledger.Money;
 import tallygate.gateway.ledger.OrderReference;
 import tallygate.gateway.ledger.Report;
 import tallygate.gateway.payment.Payment;
-import tallygate.gateway.payment.store.MySqlLedgerStore;
+import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.task.EffectKeys;
@@ -217,7 +217,7 @@ public final class Bookings {
         List<String> distinct =
                 keys.stream().filter(key -> !key.isEmpty()).distinct().toList();
         try {
-            return MySqlLedgerStore.payments(session, source, distinct);
+            return LedgerStore.payments(session, source, distinct);
         } catch (IllegalArgumentException e) {
             Map<String, Payment> readable = new HashMap<>();
             if (distinct.size() == 1) {

@@ -79,7 +79,7 @@ public final class MySqlStatementStore implements StatementStore {
                     .first(row -> row.getLong("lines_done"))
                     .orElseThrow(() -> new IllegalStateException("statement file " + file.id() + " is gone"));
             if (file.mayLackRows()) {
-                int added = MySqlFundStore.add(session, file, source, rows);
+                int added = FundStore.add(session, file, source, rows);
                 return added > 0 && session.update(StatementSql.COMPLETED, added, added, file.id()) == 1;
             }
             List<StatementRow> ahead =
@@ -88,7 +88,7 @@ public final class MySqlStatementStore implements StatementStore {
                 return false;
             }
             int fresh = file.isFund()
-                    ? MySqlFundStore.add(session, file, source, ahead)
+                    ? FundStore.add(session, file, source, ahead)
                     : new StatementRowWriter(session, source, file).write(ahead, belongsToDay);
             int changed = session.update(
                     StatementSql.ADDED, ahead.getLast().line(), fresh, ahead.size() - fresh, file.id(), done);

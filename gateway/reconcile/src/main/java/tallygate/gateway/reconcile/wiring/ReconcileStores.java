@@ -5,28 +5,21 @@ import tallygate.gateway.encryption.PayloadCipher;
 import tallygate.gateway.jdbc.Transactor;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.imports.FetchStore;
-import tallygate.gateway.reconcile.imports.MySqlFetchStore;
 import tallygate.gateway.reconcile.recovery.GapStore;
 import tallygate.gateway.reconcile.recovery.ImportedTasks;
 import tallygate.gateway.reconcile.recovery.InquiryStore;
 import tallygate.gateway.reconcile.recovery.MerchantProofStore;
 import tallygate.gateway.reconcile.recovery.MySqlGapStore;
-import tallygate.gateway.reconcile.recovery.MySqlImportedTasks;
 import tallygate.gateway.reconcile.recovery.MySqlInquiryStore;
-import tallygate.gateway.reconcile.recovery.MySqlMerchantProofStore;
-import tallygate.gateway.reconcile.recovery.MySqlOrderQuestionStore;
 import tallygate.gateway.reconcile.recovery.OrderQuestionStore;
 import tallygate.gateway.reconcile.run.Reconciliation;
 import tallygate.gateway.reconcile.store.FundStore;
-import tallygate.gateway.reconcile.store.MySqlFundStore;
-import tallygate.gateway.reconcile.store.MySqlOrderCheckStore;
-import tallygate.gateway.reconcile.store.MySqlOrderStore;
-import tallygate.gateway.reconcile.store.MySqlReportStore;
 import tallygate.gateway.reconcile.store.MySqlStatementStore;
+import tallygate.gateway.reconcile.store.OrderCheckStore;
 import tallygate.gateway.reconcile.store.OrderStore;
+import tallygate.gateway.reconcile.store.ReportStore;
 import tallygate.gateway.reconcile.store.UnwantedEvents;
 import tallygate.gateway.task.store.KnownRefusals;
-import tallygate.gateway.task.store.MySqlTaskHealthStore;
 import tallygate.gateway.task.store.TaskHealthStore;
 
 /** The stores of reconciliation. They have no connections of their own. */
@@ -34,10 +27,10 @@ public final class ReconcileStores {
     private final Transactor pool;
     private final PayloadCipher cipher;
     private final KnownRefusals refusals;
-    private final MySqlOrderStore.SagaTotals sagaTotals;
+    private final OrderStore.SagaTotals sagaTotals;
 
     public ReconcileStores(
-            Transactor pool, PayloadCipher cipher, KnownRefusals refusals, MySqlOrderStore.SagaTotals sagaTotals) {
+            Transactor pool, PayloadCipher cipher, KnownRefusals refusals, OrderStore.SagaTotals sagaTotals) {
         this.pool = pool;
         this.cipher = cipher;
         this.refusals = refusals;
@@ -45,8 +38,7 @@ public final class ReconcileStores {
     }
 
     public TaskHealthStore taskHealth() {
-        return new MySqlTaskHealthStore(
-                pool, refusals, UnwantedEvents::new, new MySqlDiscrepancyStore(pool)::isResolved);
+        return new TaskHealthStore(pool, refusals, UnwantedEvents::new, new MySqlDiscrepancyStore(pool)::isResolved);
     }
 
     public GapStore gaps() {
@@ -54,19 +46,19 @@ public final class ReconcileStores {
     }
 
     public FundStore funds() {
-        return new MySqlFundStore(pool);
+        return new FundStore(pool);
     }
 
     public OrderStore orders() {
-        return new MySqlOrderStore(pool, sagaTotals);
+        return new OrderStore(pool, sagaTotals);
     }
 
-    public MySqlOrderCheckStore orderChecks() {
-        return new MySqlOrderCheckStore(pool);
+    public OrderCheckStore orderChecks() {
+        return new OrderCheckStore(pool);
     }
 
     public FetchStore fetches() {
-        return new MySqlFetchStore(pool);
+        return new FetchStore(pool);
     }
 
     public InquiryStore inquiries() {
@@ -74,20 +66,20 @@ public final class ReconcileStores {
     }
 
     public MerchantProofStore merchantProofs() {
-        return new MySqlMerchantProofStore(pool, cipher);
+        return new MerchantProofStore(pool, cipher);
     }
 
     public OrderQuestionStore orderQuestions() {
-        return new MySqlOrderQuestionStore(pool);
+        return new OrderQuestionStore(pool);
     }
 
     public Reconciliation.Stores reconciliation() {
         return new Reconciliation.Stores(
-                statements(), new MySqlReportStore(pool), funds(), orders(), new MySqlDiscrepancyStore(pool), gaps());
+                statements(), new ReportStore(pool), funds(), orders(), new MySqlDiscrepancyStore(pool), gaps());
     }
 
     public ImportedTasks importedTasks() {
-        return new MySqlImportedTasks(pool);
+        return new ImportedTasks(pool);
     }
 
     public StatementStore statements() {

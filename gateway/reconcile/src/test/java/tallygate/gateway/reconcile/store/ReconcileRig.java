@@ -183,7 +183,7 @@ abstract class ReconcileRig {
                 Duration.ofDays(400),
                 // The samples are dated May 2026. By the system clock they would outlive the dedup memory.
                 InstantSource.fixed(Instant.parse("2026-06-01T00:00:00Z")),
-                rig().stores().reconcile().importedTasks());
+                rig().stores().reconcile().importedTasks()::mayHaveBooked);
     }
 
     /** A provider with a fixed response and no event list. */

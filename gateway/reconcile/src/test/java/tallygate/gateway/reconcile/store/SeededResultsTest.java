@@ -57,7 +57,7 @@ import tallygate.project.Repository;
 @Tag("mysql")
 class SeededResultsTest extends ReconcileRig {
     private static final Path RECORDED = Repository.root()
-            .resolve("gateway/reconcile/src/test/resources/tallygate/gateway/mysql/reconcile/seeded-results.txt");
+            .resolve("gateway/reconcile/src/test/resources/tallygate/gateway/reconcile/store/seeded-results.txt");
     private static final Period DAYS = new Period(DAY, DAY.plusDays(1));
     private static final Instant NOON = Instant.parse("2026-05-02T12:00:00Z");
     private static final long FIRST_TASK = TaskIds.firstOf(NOON);

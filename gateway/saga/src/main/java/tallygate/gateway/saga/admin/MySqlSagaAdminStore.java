@@ -28,11 +28,11 @@ import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.saga.StepStatus;
 import tallygate.gateway.saga.payment.OrderMoney;
 import tallygate.gateway.saga.run.PaymentStep;
-import tallygate.gateway.saga.sql.MySqlSagaDefinitionStore;
 import tallygate.gateway.saga.sql.OrderSagas;
 import tallygate.gateway.saga.sql.SagaAdminSql;
 import tallygate.gateway.saga.sql.SagaCodes;
 import tallygate.gateway.saga.sql.SagaContent;
+import tallygate.gateway.saga.sql.SagaDefinitionStore;
 import tallygate.gateway.saga.sql.SagaRows;
 import tallygate.gateway.saga.sql.SagaStarts;
 import tallygate.gateway.saga.store.NewSaga;
@@ -108,7 +108,7 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
         }
         return transactor.read("saga outlook", session -> {
             Optional<SagaDefinition> definition =
-                    MySqlSagaDefinitionStore.of(session, new NewSaga.Kind(row.type(), row.version()));
+                    SagaDefinitionStore.of(session, new NewSaga.Kind(row.type(), row.version()));
             List<SagaSnapshot> readable = SagaRows.snapshots(session, cipher, List.of(row.row()));
             if (definition.isEmpty() || readable.isEmpty()) {
                 return Outlook.NOTHING;
@@ -330,7 +330,7 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
         return onLocked(id, "saga-compensate", (session, locked) -> {
             SagaSnapshot saga = SagaRows.snapshot(session, cipher, locked.row());
             Optional<SagaDefinition> began =
-                    MySqlSagaDefinitionStore.of(session, new NewSaga.Kind(saga.type(), saga.version()));
+                    SagaDefinitionStore.of(session, new NewSaga.Kind(saga.type(), saga.version()));
             boolean isAllowed = began.filter(definition ->
                             isChecked ? locked.isHeld() && !definition.isPivotDone(saga) : definition.mayRollBack(saga))
                     .isPresent();
@@ -382,7 +382,7 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
         int version = configured.isPresent()
                 ? configured.get()
                 : (int) session.prepare(SagaAdminSql.NEWEST_VERSION, type).number();
-        return MySqlSagaDefinitionStore.of(session, new NewSaga.Kind(type, version));
+        return SagaDefinitionStore.of(session, new NewSaga.Kind(type, version));
     }
 
     @Override

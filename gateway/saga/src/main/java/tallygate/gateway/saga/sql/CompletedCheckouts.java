@@ -20,7 +20,7 @@ import tallygate.gateway.ledger.Money;
 import tallygate.gateway.order.Purchases;
 import tallygate.gateway.payment.Purchase;
 import tallygate.gateway.payment.store.DiscrepancyWriter;
-import tallygate.gateway.payment.store.MySqlLedgerStore;
+import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.saga.PaymentFeed;
 import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.gateway.saga.SagaStatus;
@@ -322,7 +322,7 @@ final class CompletedCheckouts {
     private static boolean isByOperator(JdbcSession session, String account, OrderMoney.Delivered correction)
             throws SQLException {
         String id = OrderMoney.effectOf(correction.effectKey()).lookupKey();
-        return MySqlLedgerStore.intactPayments(session, account, List.of(id)).stream()
+        return LedgerStore.intactPayments(session, account, List.of(id)).stream()
                 .flatMap(payment -> payment.facts().stream())
                 .anyMatch(fact -> fact.isVoided() || fact.source() == Fact.Source.OPERATOR);
     }

@@ -146,7 +146,7 @@ final class LateStepResult {
     }
 
     private Optional<Step> step() throws SQLException {
-        return MySqlSagaDefinitionStore.of(session, new NewSaga.Kind(saga.type(), saga.version()))
+        return SagaDefinitionStore.of(session, new NewSaga.Kind(saga.type(), saga.version()))
                 .map(definition -> definition.step(request.seq()));
     }
 

@@ -8,7 +8,7 @@ import tallygate.gateway.jdbc.IdColumns;
 import tallygate.gateway.jdbc.JdbcSession;
 import tallygate.gateway.jdbc.Transactor;
 import tallygate.gateway.ledger.EffectKey;
-import tallygate.gateway.payment.store.MySqlLedgerStore;
+import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.saga.PaymentFeed;
 import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.gateway.saga.payment.OrderMoney;
@@ -122,7 +122,7 @@ final class MoneyStandings {
 
     private static List<OrderMoney.Booked> entriesOf(JdbcSession session, StartingPayment payment) throws SQLException {
         String key = EffectKey.parse(EffectKeys.effect(payment.effectKey())).lookupKey();
-        return MySqlLedgerStore.payments(session, EffectKeys.account(payment.source()), List.of(key)).values().stream()
+        return LedgerStore.payments(session, EffectKeys.account(payment.source()), List.of(key)).values().stream()
                 .flatMap(found -> found.periodOf(key).entries().stream())
                 .map(entry -> new OrderMoney.Booked(
                         entry.account(),

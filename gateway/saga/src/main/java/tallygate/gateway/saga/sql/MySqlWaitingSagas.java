@@ -37,7 +37,7 @@ public final class MySqlWaitingSagas implements WaitingSagas {
                     .filter(OrderSagas.Saga::isWaiting)
                     .toList();
             for (OrderSagas.Saga saga : waiting) {
-                MySqlSagaPaymentStore.wake(session, saga);
+                SagaPaymentStore.wake(session, saga);
             }
             return waiting.size();
         });

@@ -122,7 +122,7 @@ final class SagaResult {
         SagaSnapshot saga = SagaRows.snapshot(session, cipher, request.row());
         SagaLogEntry entry = saga.entries().get(requestId);
         SagaDefinition definition =
-                MySqlSagaDefinitionStore.of(session, request.kind()).orElse(null);
+                SagaDefinitionStore.of(session, request.kind()).orElse(null);
         if (entry == null || entry.status() != StepStatus.SENT || definition == null) {
             return 0;
         }
@@ -141,7 +141,7 @@ final class SagaResult {
     }
 
     private static Duration retryDelay(JdbcSession session, Found request) throws SQLException {
-        return MySqlSagaDefinitionStore.of(session, request.kind())
+        return SagaDefinitionStore.of(session, request.kind())
                 .map(definition ->
                         definition.compensationDelay(request.seq(), request.tries() - Math.max(0, request.misses())))
                 .orElse(Duration.ofSeconds(2));

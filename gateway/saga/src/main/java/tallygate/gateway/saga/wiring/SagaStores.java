@@ -14,11 +14,8 @@ import tallygate.gateway.provider.AskableAccounts;
 import tallygate.gateway.provider.WaitingSagas;
 import tallygate.gateway.saga.admin.MySqlSagaAdminStore;
 import tallygate.gateway.saga.monitor.MeasuredTimeouts;
-import tallygate.gateway.saga.monitor.MySqlSagaMonitorStore;
 import tallygate.gateway.saga.monitor.MySqlTimeoutChanges;
 import tallygate.gateway.saga.monitor.SagaMonitorStore;
-import tallygate.gateway.saga.sql.MySqlSagaDefinitionStore;
-import tallygate.gateway.saga.sql.MySqlSagaPaymentStore;
 import tallygate.gateway.saga.sql.MySqlSagaStore;
 import tallygate.gateway.saga.sql.MySqlWaitingSagas;
 import tallygate.gateway.saga.sql.PendingRefunds;
@@ -51,7 +48,7 @@ public class SagaStores extends LedgerStores {
 
     public SagaPaymentStore sagaPayments(
             BookingContext context, Function<String, AskableAccounts> askable, Predicate<String> isCatchingUp) {
-        return new MySqlSagaPaymentStore(
+        return new SagaPaymentStore(
                 urgent, cipher, DISCREPANCIES, new PendingRefunds(cipher, context), askable, isCatchingUp);
     }
 
@@ -60,7 +57,7 @@ public class SagaStores extends LedgerStores {
     }
 
     public SagaDefinitionStore definitions() {
-        return new MySqlSagaDefinitionStore(pool);
+        return new SagaDefinitionStore(pool);
     }
 
     public MeasuredTimeouts.ChangeLog timeoutChanges() {
@@ -68,7 +65,7 @@ public class SagaStores extends LedgerStores {
     }
 
     public SagaMonitorStore sagaMonitor() {
-        return new MySqlSagaMonitorStore(pool);
+        return new SagaMonitorStore(pool);
     }
 
     public SagaAdminStore sagaAdmin() {

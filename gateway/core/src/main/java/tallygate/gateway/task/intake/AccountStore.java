@@ -15,7 +15,7 @@ import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskIds;
 
 /** Finds stored accounts that the configuration no longer names, whose events would no longer be deduplicated. */
-public final class MySqlAccounts {
+public final class AccountStore {
     /** Skip-scans uk_event by account; DISTINCT or GROUP BY may read the whole index. */
     private static final String NEXT_SOURCE = "SELECT MIN(source) AS next_source FROM async_task WHERE source > ?";
 
@@ -41,7 +41,7 @@ public final class MySqlAccounts {
 
     private final Transactor transactor;
 
-    public MySqlAccounts(Transactor transactor) {
+    public AccountStore(Transactor transactor) {
         this.transactor = transactor;
     }
 

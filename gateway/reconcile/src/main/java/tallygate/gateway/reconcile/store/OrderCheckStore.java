@@ -24,7 +24,7 @@ import tallygate.gateway.task.store.LaneIds;
  * Keeps the discrepancies about double and late payments of reported orders in step with the ledger. An order is
  * checked after a report and after each of its tasks, if it has had more payments than its state allows.
  */
-public final class MySqlOrderCheckStore {
+public final class OrderCheckStore {
     /** With {@link #LATE_COMMITS}, it stays within the minute in which a payment is to be reported. */
     public static final Duration INTERVAL = Duration.ofSeconds(20);
 
@@ -86,7 +86,7 @@ public final class MySqlOrderCheckStore {
 
     private final Transactor transactor;
 
-    public MySqlOrderCheckStore(Transactor transactor) {
+    public OrderCheckStore(Transactor transactor) {
         this.transactor = transactor;
     }
 
@@ -155,7 +155,7 @@ public final class MySqlOrderCheckStore {
                         new ShopOrder(
                                 ShopOrder.State.values()[row.getInt("status")],
                                 row.optionalInstant("closed_at"),
-                                MySqlOrderStore.due(row)),
+                                OrderStore.due(row)),
                         row.getBoolean("accounts_differ"),
                         row.getLong("file_id") != 0));
         if (report.isEmpty()) {
