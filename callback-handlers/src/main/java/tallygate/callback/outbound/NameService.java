@@ -6,7 +6,7 @@ import java.util.List;
 
 /** Resolves host names. */
 @FunctionalInterface
-public interface NameService {
+interface NameService {
     NameService SYSTEM = host -> List.of(InetAddress.getAllByName(host));
 
     /** @return at least one address; an address written as text gives itself */

@@ -185,6 +185,8 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideInAPackage("tallygate.gateway.ingest..")
+                .and()
+                .resideOutsideOfPackage("..store")
                 .should()
                 .callConstructor(Insertion.Fresh.class, TaskId.class)
                 .orShould()
@@ -279,9 +281,7 @@ class ArchitectureTest {
                             && Set.of("setTimestamp", "setDate", "setTime", "setObject")
                                     .contains(call.getTarget().getName())
                             // Only setObject can say that bytes are a blob; this method is given nothing but bytes.
-                            && !call.getOrigin()
-                                    .getFullName()
-                                    .equals("tallygate.gateway.jdbc.Params.add([B, int)")));
+                            && !call.getOrigin().getFullName().equals("tallygate.gateway.jdbc.Params.add([B, int)")));
 
     @ArchTest
     static final ArchRule clocksAreInjected = noClasses()

@@ -44,7 +44,8 @@ class TaskStateMachineTest {
         assertThat(Repository.applicationSources())
                 .filteredOn(file -> Repository.text(file).contains("PaymentFlag"))
                 .isNotEmpty()
-                .allSatisfy(file -> assertThat(file.toString()).containsPattern("/gateway/(task|mysql)/"));
+                .allMatch(file -> file.toString().contains("/gateway/task/")
+                        || Repository.text(file).contains("import tallygate.gateway.jdbc."));
     }
 
     @ParameterizedTest

@@ -1,7 +1,7 @@
 package tallygate.gateway.http;
 
 /** The lifecycle state of a listener. */
-public enum ListenerStage {
+enum ListenerStage {
     ACCEPTING,
     /** Still accepts, but closes each connection after its next response. */
     DRAINING,

@@ -6,7 +6,7 @@ package tallygate.gateway.publicurl;
  * @param failures a bit for each check, the latest lowest
  * @param isInAlert it stays so until five checks in a row have passed
  */
-public record RecentChecks(int failures, boolean isInAlert) {
+record RecentChecks(int failures, boolean isInAlert) {
     public static final RecentChecks NONE = new RecentChecks(0, false);
 
     private static final int LAST_TEN = (1 << 10) - 1;

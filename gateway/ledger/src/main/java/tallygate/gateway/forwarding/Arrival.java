@@ -10,7 +10,7 @@ import tallygate.gateway.task.TaskId;
  *
  * @param at by the database's clock
  */
-public record Arrival(Instant at, TaskId task) implements Comparable<Arrival> {
+record Arrival(Instant at, TaskId task) implements Comparable<Arrival> {
     private static final Comparator<Arrival> ORDER =
             Comparator.comparing(Arrival::at).thenComparing(Arrival::task);
 

@@ -17,7 +17,7 @@ import tallygate.gateway.task.WaitReason;
  * @param ids of its object and its payment
  * @param flags only the flags are filled in
  */
-public record QueuedTask(
+record QueuedTask(
         Arrival arrival,
         String route,
         String order,

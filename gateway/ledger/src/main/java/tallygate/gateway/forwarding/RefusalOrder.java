@@ -12,7 +12,7 @@ import tallygate.gateway.task.TaskId;
  * work, an event goes only right after the older ones were refused once more. If the shop has recovered, it takes those
  * first.
  */
-public final class RefusalOrder {
+final class RefusalOrder {
     /** From the commit of an attempt until it has woken the tasks behind it. */
     private static final Duration WAKE_UP = Duration.ofSeconds(1);
 

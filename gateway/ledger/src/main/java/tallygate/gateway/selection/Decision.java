@@ -1,7 +1,7 @@
 package tallygate.gateway.selection;
 
 /** Whether a route gets a payment. The names are stored. */
-public enum Decision {
+enum Decision {
     SELECTED,
     /** No event had the fields in time, and the expression is true without them. */
     SELECTED_BY_DEFAULT,

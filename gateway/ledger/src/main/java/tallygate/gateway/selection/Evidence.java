@@ -7,7 +7,7 @@ import tallygate.callback.handler.SelectExpression;
 import tallygate.callback.handler.SelectExpression.Result;
 
 /** What one route's expression gives for each stored event of a payment. */
-public record Evidence(List<Answer> answers) {
+record Evidence(List<Answer> answers) {
     /** @param isFollowOn a refund, dispute or reversal, which does not decide against its payment */
     record Event(Delivery delivery, boolean isFollowOn) {}
 

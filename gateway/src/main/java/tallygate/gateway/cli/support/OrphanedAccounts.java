@@ -17,7 +17,7 @@ import tallygate.gateway.task.intake.AccountStore;
  *     new payments
  * @param removed nothing suggests a successor: the endpoint is gone, or only another node has it
  */
-public record OrphanedAccounts(List<String> renamed, List<String> removed) {
+record OrphanedAccounts(List<String> renamed, List<String> removed) {
     private static final Duration RECENT = Duration.ofDays(30);
 
     public static OrphanedAccounts find(AccountStore accounts, List<EndpointConfig> endpoints, Instant now) {

@@ -12,7 +12,7 @@ import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
 /** Writes a request in the form that {@code verify} reads. */
-public final class RequestRecord {
+final class RequestRecord {
     private RequestRecord() {}
 
     static ObjectNode of(RawRequest request) {

@@ -6,7 +6,7 @@ import tallygate.config.text.Language;
 import tallygate.gateway.reconcile.recovery.OrderQuestionStore;
 
 /** The queries about an order at one account, as the API shows them. */
-public record OrderQueryHistory(
+record OrderQueryHistory(
         String account,
         int asked,
         Optional<Instant> askedAt,

@@ -45,7 +45,7 @@ import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.store.FundStore;
 
 /** The sheets of the accountant's workbook. Times are in the account's zone. */
-public final class ReportSheets {
+final class ReportSheets {
     private static final int IN_TRANSIT_MAX = 100_000;
 
     private final PeriodReports reports;

@@ -18,7 +18,7 @@ import tallygate.callback.Sentence;
 import tallygate.config.text.Language;
 
 /** The API's JSON mapping: ISO 8601 times in UTC, absent values omitted, and a {@link Sentence} as its text. */
-public final class Json {
+final class Json {
     /** Of sentences. They are English unless the command line has asked for another language. */
     static final ScopedValue<Language> LANGUAGE = ScopedValue.newInstance();
 

@@ -42,10 +42,6 @@ public final class ProblemException extends RuntimeException {
         return problem;
     }
 
-    public Sentence detail() {
-        return detail;
-    }
-
     /** For the command line. Other clients get English, whatever their {@code Accept-Language} says. */
     Problem inChinese() {
         String title = "problem." + problem.code();

@@ -15,7 +15,7 @@ import tallygate.gateway.task.intake.WebhookHistory.Arrivals;
  * Finds accounts whose steady traffic has stopped: the time since their last webhook had over twenty payments both yesterday and a week
  * ago. Each run reads only the time since the last one. Not thread-safe.
  */
-public final class StoppedTraffic {
+final class StoppedTraffic {
     public static final Duration INTERVAL = Duration.ofMinutes(1);
 
     private static final int USUAL_MIN = 21;

@@ -28,7 +28,7 @@ import tallygate.gateway.task.intake.Insertion;
  * Classifies a batch in which not every row was inserted. Same id and key: new. Same id, different key: an id
  * collision, so the row gets a new id. Existing key: a duplicate or conflict.
  */
-public final class InsertConflictResolver {
+final class InsertConflictResolver {
     private static final Logger log = LoggerFactory.getLogger(InsertConflictResolver.class);
     private static final int MAX_ATTEMPTS = 5;
 
