@@ -64,7 +64,7 @@ def start_receivers(servers: Servers, names: list[str], options: argparse.Namesp
     port, ready = unused_port(), unused_port()
     servers.start(Service('redis', port, ['redis-server', '--bind', '127.0.0.1', '--port', port, '--save', '']))
     redis, rabbit = f'redis://127.0.0.1:{port}', start_rabbit(servers)
-    subprocess.check_call(['npm', 'install', '--prefix=.', '--silent', '--no-audit', 'amqplib@0.10', 'ioredis@5'])
+    subprocess.check_call(['npm', 'install', '--prefix=.', '--silent', '--no-audit', 'amqplib@2', 'ioredis@6'])
     servers.start(Service('consumer', ready, ['env', 'NODE_PATH=node_modules', 'node', HERE / 'consumer.js', ready, rabbit, redis, *names]))
     kafka = start_kafka(servers, names, options.cache) if 'kafka' in options.kinds else ''
     return {'http': servers.http_handler,

@@ -1,7 +1,6 @@
 """Installs and starts BullMQ and Restate, each behind the service in products.js."""
 import argparse
 import json
-import os
 import platform
 import subprocess
 from pathlib import Path
@@ -12,9 +11,8 @@ from load import FIRST_SENDING_SHARE
 from servers import HERE, Servers, Service, unused_port, wait_until
 
 TITLES = {'bullmq': 'BullMQ', 'restate': 'Restate'}
-NODE = 'nodejs=24.16.0'
 RESTATE_SERVER = '@restatedev/restate-server-linux-' + ('arm64' if platform.machine() == 'aarch64' else 'x64')
-PACKAGES = {'fastify': '5.12.10', 'undici': '7.30.5', 'bullmq': '6.7.6', 'ioredis': '6.1.0', '@restatedev/restate-sdk': '1.17.2', RESTATE_SERVER: '1.7.12'}
+PACKAGES = {'fastify': '5.12.13', 'undici': '8.14.1', 'bullmq': '6.9.14', 'ioredis': '6.2.0', '@restatedev/restate-sdk': '1.18.4', RESTATE_SERVER: '1.8.1'}
 RESTATE_START_PATH = '/restate/send/shop/work'
 
 
@@ -43,11 +41,9 @@ def install(cache: Path) -> None:
         manifest = cache / 'node_modules' / package / 'package.json'
         return json.loads(manifest.read_text())['version'] if manifest.exists() else None
 
-    if not (cache / 'node/bin/node').exists():
-        subprocess.check_call(['micromamba', 'create', '--quiet', '--yes', '--prefix', cache / 'node', '--channel', 'conda-forge', NODE])
     if missing := [f'{package}@{pinned}' for package, pinned in PACKAGES.items() if version(package) != pinned]:
         subprocess.check_call(['npm', 'install', f'--prefix={cache}', '--save-exact', '--ignore-scripts', '--loglevel=error', '--no-audit', '--no-fund',
-                               '--no-update-notifier', *missing], env=os.environ | {'PATH': f'{cache}/node/bin:{os.environ["PATH"]}'})
+                               '--no-update-notifier', *missing])
 
 
 def node(servers: Servers, name: str, store: Service, steps: tuple[str, ...], cache: Path, **settings: object) -> Service:
@@ -55,7 +51,7 @@ def node(servers: Servers, name: str, store: Service, steps: tuple[str, ...], ca
     settings |= {'port': port, 'storePort': store.port, 'receiverUrl': servers.receiver_url(name), 'secret': webhooks.STRIPE_SECRET, 'steps': steps}
     return servers.start(Service(name, port, [
         'env', 'DO_NOT_TRACK=1', 'NODE_ENV=production', 'RESTATE_LOGGING=WARN', f'NODE_PATH={cache}/node_modules',
-        cache / 'node/bin/node', HERE / 'products.js', json.dumps(settings)], steps=steps, store=store, sending_share=FIRST_SENDING_SHARE))
+        'node', HERE / 'products.js', json.dumps(settings)], steps=steps, store=store, sending_share=FIRST_SENDING_SHARE))
 
 
 def bullmq(servers: Servers, name: str, processes: int, steps: tuple[str, ...], options: argparse.Namespace) -> Service:

@@ -9,7 +9,7 @@ http {
   client_body_temp_path body; client_body_buffer_size 1m; client_body_in_single_buffer on; keepalive_requests 1000000;
   map $request_body $fields {
     ~"bizId":"([^"]*)".*?"deltaMinor":(-?\d+) "$2 $1";
-    ~^."id".*?"id":.?"(pi|re)_(\w+)",.?"amount":\s?(\d+) "$3 $1_$2";
+    ~(?s)^.\s*"id".*?"amount":\s?(\d+).*?"id":\s?"(pi|re)_(\w+)" "$1 $2_$3";
   }
   log_format delivery "$request_uri $http_idempotency_key $fields";
   access_log deliveries delivery buffer=1m flush=100ms;

@@ -156,7 +156,7 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument('scenario', choices=[*webhooks.SCENARIOS, *FIXED_RATE, *SAGAS, *CHECKOUTS, 'brokers'])
     parser.add_argument('--against', nargs='*', choices=[*RIVALS, *products.TITLES], help='what takes turns with the gateway; for Stripe, node by default')
     parser.add_argument('--cache', type=lambda text: Path(text).resolve(), default=Path.home() / '.cache/tallygate-benchmark',
-                        help='where Kafka, BullMQ, Restate and their Node.js are installed')
+                        help='where Kafka, BullMQ and Restate are installed')
     parser.add_argument('--processes', type=int, nargs='+', default=[1, 2], help='numbers of Node.js processes for bullmq and restate; the best counts')
     parser.add_argument('--partitions', type=int, default=1, help="Restate's partitions")
     parser.add_argument('--handler', action='store_true', help="each service runs the shop's transaction itself; against spring by default")

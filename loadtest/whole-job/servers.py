@@ -236,7 +236,7 @@ class Servers:
         self.sql.execute("""CREATE TABLE node.async_task (
             id BIGINT PRIMARY KEY AUTO_INCREMENT, event_id VARBINARY(255), biz_id VARBINARY(255), payload LONGBLOB,
             status TINYINT NOT NULL, due DATETIME(3), UNIQUE KEY (event_id), KEY (biz_id), KEY (status, due))""")
-        subprocess.check_call(['npm', 'install', '--prefix=.', '--silent', '--no-audit', 'fastify@5', 'mysql2@3', 'undici@6'])
+        subprocess.check_call(['npm', 'install', '--prefix=.', '--silent', '--no-audit', 'fastify@5', 'mysql2@3', 'undici@8'])
         port = unused_port()
         return self.start(Service('node', port, ['env', 'NODE_PATH=node_modules', 'node', HERE / 'baseline.js', port, self.database.port,
                                                  self.receiver.port, webhooks.STRIPE_SECRET], unfinished=('async_task WHERE status = 1',)))
