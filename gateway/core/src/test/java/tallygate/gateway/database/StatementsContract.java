@@ -62,8 +62,9 @@ public abstract class StatementsContract {
     private Map<String, String> statements() throws Exception {
         var module = stores.getProtectionDomain().getCodeSource().getLocation().toURI();
         Map<String, String> statements = new TreeMap<>();
+        // The SQL of local handlers is for the shop's database.
         for (Class<?> type :
-                ReflectionSupport.findAllClassesInClasspathRoot(module, _ -> true, name -> name.contains(".mysql."))) {
+                ReflectionSupport.findAllClassesInClasspathRoot(module, _ -> true, name -> !name.contains(".local."))) {
             for (Field field : type.getDeclaredFields()) {
                 String text = textOf(field);
                 if (STATEMENT.matcher(text).matches()) {
