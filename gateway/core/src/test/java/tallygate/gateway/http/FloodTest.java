@@ -48,7 +48,9 @@ class FloodTest {
             List<RawClient> flood = open(fixture, 300);
             flood.forEach(client -> client.trySend(half));
             await().until(() -> fixture.count("requests.refused", "reason", "body-memory") > 100);
-            assertThat(fixture.gauge("bodies.in.flight.bytes")).isLessThanOrEqualTo((double) budget);
+            // A body that arrives in pieces begins in the second budget, which is for small ones.
+            assertThat(fixture.gauge("bodies.in.flight.bytes")).isLessThanOrEqualTo(2.0 * budget);
+            await().until(() -> fixture.gauge("bodies.in.flight.bytes") <= budget);
             flood.forEach(RawClient::close);
             await().until(() -> fixture.gauge("bodies.in.flight.bytes") == 0);
             try (RawClient honest = fixture.connect()) {
