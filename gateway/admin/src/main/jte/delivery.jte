@@ -1,5 +1,6 @@
 @import java.util.List
 @import tallygate.gateway.admin.api.TasksApi
+@import tallygate.gateway.admin.console.view.TimelineWording
 @import tallygate.gateway.admin.console.view.DeliveryView
 @import tallygate.gateway.admin.console.view.PageContext
 @import tallygate.gateway.admin.console.view.PaymentWording
@@ -33,7 +34,7 @@
 </section>
 @endif
 <section class="card" aria-labelledby="history"><header><h2 id="history">${context.text("common.timeline")}</h2></header>
-@for(var entry : history)<p class="note"><time datetime="${entry.at().toString()}">${context.time(entry.at())}</time> · <strong>${context.label("event", entry.kind())}</strong> <bdi>${context.truncate(DeliveryView.detail(context, entry), 600)}</bdi></p>@endfor
+@for(var entry : history)<p class="note"><time datetime="${entry.at().toString()}">${context.time(entry.at())}</time> · <strong>${context.label("event", entry.kind())}</strong> <bdi>${context.truncate(TimelineWording.detail(context, entry), 600)}</bdi></p>@endfor
 </section></div>
 <aside class="card" aria-label="${context.text("payments.details")}"><dl class="facts in">
 <dt>${context.text("common.endpoint")}</dt><dd><a href="/endpoints/${LocalUrls.encode(task.endpoint())}"><bdi>${context.truncate(task.endpoint(), 64)}</bdi></a> <span class="faint">${context.truncate(task.provider(), 64)}</span></dd>

@@ -8,22 +8,26 @@ import java.util.function.LongSupplier;
 import tallygate.gateway.runtime.NextRun;
 
 /**
- * Carries out key revocations. One node at a time marks the suspects. Every node gives back the endpoint's tasks that
- * it has leased and not started, because only a claim sees the mark.
+ * Stops the deliveries that arrived under a signing key which has leaked, since they may be forged.
+ *
+ * <p>After an operator has revoked the key, those tasks are marked as <em>suspects</em>, and a claim holds a suspect
+ * instead of running it. The unfinished tasks are marked first, because they are about to go out. The history follows in
+ * batches, on one node at a time. A task that a node has leased already passes no claim, so every node gives its queued
+ * tasks of that endpoint back.
  */
 public final class RevocationJob {
     public static final Duration INTERVAL = Duration.ofMillis(500);
 
     private static final int BATCH_SIZE = 500;
 
-    /** A long revocation repeats it for webhooks that were in flight, and for deliveries that are sent again. */
-    private static final Duration STOP_INTERVAL = Duration.ofSeconds(4);
+    /** How often the unfinished tasks are marked again, for webhooks that were in flight and deliveries that are resent. */
+    private static final Duration UNFINISHED_INTERVAL = Duration.ofSeconds(4);
 
     private final RevocationStore store;
     private final Consumer<Set<String>> releaseQueued;
     private final LongSupplier nanos;
-    private Set<String> wereRunning = Set.of();
-    private long stoppedAt;
+    private Set<String> lastEndpoints = Set.of();
+    private long unfinishedMarkedAt;
 
     /** @param releaseQueued gives back this node's queued tasks of these endpoints */
     public RevocationJob(RevocationStore store, Consumer<Set<String>> releaseQueued, LongSupplier nanos) {
@@ -34,16 +38,17 @@ public final class RevocationJob {
 
     public NextRun run() {
         Set<String> running = store.runningEndpoints();
-        if (!running.isEmpty()
-                && (!wereRunning.containsAll(running) || nanos.getAsLong() - stoppedAt >= STOP_INTERVAL.toNanos())) {
+        boolean hasNewRevocation = !lastEndpoints.containsAll(running);
+        boolean isDueAgain = nanos.getAsLong() - unfinishedMarkedAt >= UNFINISHED_INTERVAL.toNanos();
+        if (hasNewRevocation || (!running.isEmpty() && isDueAgain)) {
             store.stopUnfinished();
-            stoppedAt = nanos.getAsLong();
+            unfinishedMarkedAt = nanos.getAsLong();
         }
         boolean hasWorked = !running.isEmpty() && store.step(BATCH_SIZE);
         // Another node may have marked the last tasks and ended the revocation since the previous run.
-        Set<String> endpoints = new HashSet<>(wereRunning);
+        Set<String> endpoints = new HashSet<>(lastEndpoints);
         endpoints.addAll(running);
-        wereRunning = running;
+        lastEndpoints = running;
         if (!endpoints.isEmpty()) {
             releaseQueued.accept(endpoints);
         }

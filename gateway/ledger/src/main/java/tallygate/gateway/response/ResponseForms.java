@@ -21,8 +21,16 @@ import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.StoreException;
 
 /**
- * Learns what the success of each route and step looks like, and records every response of another form. A node judges
- * a success from its copy of the stored forms, which a job refreshes. That job also opens the discrepancies.
+ * Notices a 2xx response that may not mean success. Some shops respond with 200 and an error page, or with
+ * {@code {"code":500}}.
+ *
+ * <p>A response's <em>form</em> is its shape without the values that vary; see {@link ResponseForm}. A
+ * <em>responder</em> is a route or a saga's step. Its first form normally becomes its success. Any other form is
+ * <em>doubted</em>: each such response is recorded, and a discrepancy asks an operator what the form means. Once a
+ * responder has too many forms, one stored row stands for all <em>others</em>.
+ *
+ * <p>A node judges from its copy of the stored forms, so that a known success costs no query. A job refreshes that copy
+ * and opens the discrepancies.
  */
 public final class ResponseForms {
     private static final Logger log = LoggerFactory.getLogger(ResponseForms.class);
@@ -95,7 +103,7 @@ public final class ResponseForms {
                 && unconfirmed(forms, response).isEmpty();
     }
 
-    /** The response's form, if it is unknown and became the success by being the first, as any did in 0.12.0. */
+    /** The response's form, if it counts as the success only because it came first, although it needs an operator's word. */
     private static Optional<StoredForm> unconfirmed(List<StoredForm> forms, Response response) {
         return find(forms, response)
                 .filter(form -> response.isUnknown() && form.isUnconfirmed() && !acceptsOthers(forms));
@@ -107,6 +115,7 @@ public final class ResponseForms {
      * @throws StoreException if a doubt may not be stored, so that the response must not count as done
      */
     Verdict judge(Response response) {
+        // A round either decides, or changes the stored forms and reads them again. Other nodes change them too.
         while (true) {
             List<StoredForm> forms = formsOf(response);
             Optional<Verdict> verdict = verdict(forms, response);

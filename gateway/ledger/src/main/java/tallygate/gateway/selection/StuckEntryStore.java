@@ -30,10 +30,15 @@ import tallygate.gateway.task.store.LaneIds;
 import tallygate.gateway.task.store.TaskStates;
 
 /**
- * Stores which entries each report of {@link StuckEntriesJob} covers. Every method may throw
- * {@link tallygate.gateway.runtime.StoreException}.
+ * The SQL of {@link StuckEntriesJob}. An entry is <em>stuck</em> if its money is in the ledger but cannot reach the shop,
+ * for example because it names no order or no route selects it.
  *
- * <p>The {@code stuck_entry} table. A row of {@code retention_mark} holds the position of the scan.
+ * <p>{@link #scan} finds candidates among the new tasks, and keeps its position in a row of {@code retention_mark}. The job
+ * then {@linkplain #watch watches} each stuck entry in table {@code stuck_entry}, with the discrepancy that reports it.
+ * {@link #next} returns them in turn, until the job can {@linkplain #release release} or {@linkplain #forget forget} them.
+ * Deliveries that went out with an outdated signature are watched in the same table; see {@link StaleSignatures}.
+ *
+ * <p>Every method may throw {@link tallygate.gateway.runtime.StoreException}.
  */
 public final class StuckEntryStore implements StaleSignatures {
     private static final int SCAN_ROWS = 5_000;
@@ -52,7 +57,7 @@ public final class StuckEntryStore implements StaleSignatures {
         FROM (SELECT id FROM async_task FORCE INDEX (PRIMARY) WHERE id > ? AND id < ? ORDER BY id LIMIT ?) part
         """;
 
-    private static final String SUSPECTS = """
+    private static final String CANDIDATES = """
         SELECT id FROM async_task FORCE INDEX (PRIMARY)
         WHERE id > ? AND id <= ?
           AND (payment_flags & {flag.awaits_booking} <> 0
@@ -163,7 +168,7 @@ public final class StuckEntryStore implements StaleSignatures {
             database.list(
                             "find stuck tasks",
                             row -> new TaskId(row.getLong("id")),
-                            SUSPECTS,
+                            CANDIDATES,
                             window.after(),
                             window.upTo())
                     .forEach(examine);

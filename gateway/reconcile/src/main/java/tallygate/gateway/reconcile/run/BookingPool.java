@@ -25,8 +25,13 @@ import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.RowKind;
 
 /**
- * The bookings that no statement lists, as one run sees them. Each waits for later statements, and is reported as
- * missing once the account's {@code pool-bills} statements have passed without it.
+ * Follows the money that we have booked and no statement lists. The <em>pool</em> is the stored list of such bookings.
+ *
+ * <p>A payment at 23:59 on 1 May may be in the provider's statement of 2 May. So its absence on 1 May is not reported
+ * at once: it joins the pool, and leaves when a later statement lists it. If {@code pool-bills} statements pass without
+ * it, it is reported as {@code bank-miss}, or as {@code refund-miss} if the money went out.
+ *
+ * <p>An instance serves one run, and counts what that run's certificates show.
  */
 final class BookingPool {
     private static final int POOL_MAX = 10_000;
@@ -35,8 +40,14 @@ final class BookingPool {
     private final Account account;
     private final String source;
     private final DiscrepancyTracker tracker;
+
+    /** By day, how many bookings its statement lacks, without those that a person has accepted. */
     private final Map<LocalDate, Long> unlisted = new HashMap<>();
+
+    /** By day, the delivered amounts of those, or of all its unlisted bookings if it has no statement. */
     private final Map<LocalDate, List<DayTotals.Booked>> unlistedSums = new HashMap<>();
+
+    /** By day, how many bookings are in the pool after the run. */
     private final Map<LocalDate, Long> pooled = new HashMap<>();
 
     BookingPool(StatementStore store, Account account, DiscrepancyTracker tracker) {
@@ -89,7 +100,11 @@ final class BookingPool {
         return local.collects() ? new MatchResult.BankMiss(statementCount) : new MatchResult.RefundMiss(statementCount);
     }
 
-    /** @param counter receives the day and the result code of each booking that waits or is missing */
+    /**
+     * Opens a discrepancy for each booking that has waited long enough, and has the provider asked about it.
+     *
+     * @param counter receives the day and the result code of each booking that waits or is missing
+     */
     void reportMisses(Period period, Reconciliation.Listener listener, BiConsumer<LocalDate, String> counter) {
         List<UnlistedPayment> payments = store.pooled(source, POOL_MAX);
         tracker.loadAccepted(payments.stream().map(one -> one.local().effect()));

@@ -13,7 +13,17 @@ import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.reconcile.store.OrderStore;
 import tallygate.gateway.task.TaskId;
 
-/** Checks a payment against its order: other payments, other accounts and the state that the shop reported. */
+/**
+ * Asks whether a statement's payment fits its order, after {@link RowMatcher} has compared it with our booking. Each
+ * method returns the problem, or nothing if all is well.
+ *
+ * <p>Say that the shop has reported order A with a total of 50.00. Payments of 30.00 and 20.00 fit it. A second payment
+ * of 50.00 is {@code paid-twice}, or {@code paid-elsewhere} if the first came through another account. One after the
+ * order was closed is {@code paid-after-close}. A surplus that has been refunded is no problem any more.
+ *
+ * <p>In all methods, {@code known} is what the run has read about the row's order, and {@code local} is the task that
+ * has booked the row's payment, if any has.
+ */
 final class OrderMatcher {
     /** The results and discrepancies that an order's other payments, or the shop's report of it, can cause. */
     static final Set<String> RESULTS = Set.of(
@@ -46,6 +56,7 @@ final class OrderMatcher {
             return Optional.empty();
         }
         List<RelatedMovements.Paid> earlier = known.related().parts().earlierPayments();
+        // The earlier payment that the shop has kept; none if all were refunded.
         Optional<String> kept = earlier.isEmpty()
                 ? Optional.of(first)
                 : earlier.stream()
@@ -95,23 +106,11 @@ final class OrderMatcher {
         if (row.details().isRecurring()) {
             return Optional.empty();
         }
-        OrderStore.Elsewhere other = elsewhere(row, known).orElse(null);
-        ShopOrder order = known.orders().get(row.ids().order());
-        boolean isPart = order != null
-                && order.wants(known.related().parts().orderMinor() + elsewhereMinor(row, known), row.currency());
-        if (other != null && other.isBefore(local) && !(isPart && elsewhereMinor(row, known) > 0)) {
-            Optional<MatchResult> problem = unlessRefunded(
-                    new MatchResult.PaidElsewhere(local, other.source(), other.transaction()),
-                    local.isPresent()
-                            && (isRefunded(row, known)
-                                    || known.refunds()
-                                            .refundedElsewhere()
-                                            .contains(row.ids().order())),
-                    known);
-            if (problem.isPresent()) {
-                return problem;
-            }
+        Optional<MatchResult> earlier = paidElsewhere(row, known, local);
+        if (earlier.isPresent()) {
+            return earlier;
         }
+        ShopOrder order = known.orders().get(row.ids().order());
         if (order == null || !order.covers(row.occurredAt())) {
             return Optional.empty();
         }
@@ -128,6 +127,28 @@ final class OrderMatcher {
             case PAID ->
                 isCompletedLater(row, known, order) ? Optional.empty() : checkTotal(row, known, order, local, now);
         };
+    }
+
+    /** A payment through another account came first, and the order's total does not need both. */
+    private static Optional<MatchResult> paidElsewhere(
+            StatementRow row, RowMatcher.Context known, Optional<TaskId> local) {
+        ShopOrder order = known.orders().get(row.ids().order());
+        long elsewhereMinor = elsewhereMinor(row, known);
+        if (order != null
+                && elsewhereMinor > 0
+                && order.wants(known.related().parts().orderMinor() + elsewhereMinor, row.currency())) {
+            return Optional.empty();
+        }
+        return elsewhere(row, known)
+                .filter(other -> other.isBefore(local))
+                .flatMap(other -> unlessRefunded(
+                        new MatchResult.PaidElsewhere(local, other.source(), other.transaction()),
+                        local.isPresent()
+                                && (isRefunded(row, known)
+                                        || known.refunds()
+                                                .refundedElsewhere()
+                                                .contains(row.ids().order())),
+                        known));
     }
 
     /** Another account may have recovered this very payment. */

@@ -41,8 +41,13 @@ import tallygate.gateway.task.routing.Sandboxes;
 import tallygate.gateway.task.store.LongIds;
 
 /**
- * Looks up what an account has booked. The ledger supplies effect, amount and order, and a task only the state of the
- * delivery.
+ * Finds our side of a statement's row: what an account has booked for a movement, an order or a payment.
+ *
+ * <p>For a row "refund re_1, 7.00", {@link #byEffects} is asked for {@code refunded:re_1}. It reads the payment that
+ * has this refund, takes the amount and the order from the refund's entry, and the state of the delivery from the task
+ * that carries the entry. A movement without an entry is found too, if it is voided, held or has no amount yet.
+ *
+ * <p>An instance serves one database session, and remembers what it has read about the tasks.
  */
 public final class Bookings {
     private static final Logger log = LoggerFactory.getLogger(Bookings.class);
@@ -77,6 +82,11 @@ public final class Bookings {
             return new Booking(LocalPayment.voided(task, effect.toString(), staysVoided), Optional.empty(), false);
         }
 
+        /** Nothing is known of it, not even a task. As a void that stays, its row is reported and never recovered. */
+        static Booking damaged(EffectKey effect) {
+            return voided(new TaskId(1), effect, true);
+        }
+
         /** An ignored refund or dispute is not missing, but a payment counts only if the route got it. */
         boolean counts() {
             return !isIgnored || !local.collects();
@@ -85,8 +95,14 @@ public final class Bookings {
 
     private final JdbcSession session;
     private final String source;
+
+    /** The keys of the payments whose stored record cannot be read. */
     private final Set<String> damaged = new HashSet<>();
+
+    /** Tasks that were not forwarded under {@code format: original}, where other events tell the shop of their money. */
     private final Set<TaskId> withheldFromPlugin = new HashSet<>();
+
+    /** Tasks that count as tests only because of their endpoint's settings, since their provider marks no event as one. */
     private final Set<TaskId> assumedTests = new HashSet<>();
 
     public Bookings(JdbcSession session, String source) {
@@ -105,12 +121,12 @@ public final class Bookings {
     public Map<String, Booking> includingIgnored(Collection<String> effects) throws SQLException {
         List<EffectKey> keys = effects.stream().distinct().map(EffectKey::parse).toList();
         Map<String, Payment> payments =
-                chargesLast(keys.stream().map(EffectKey::lookupKey).toList());
+                paymentsOfRows(keys.stream().map(EffectKey::lookupKey).toList());
         Map<TaskId, LocalPayment> carriers = carriers(payments.values());
         Map<String, Booking> found = new HashMap<>();
         for (EffectKey key : keys) {
             if (damaged.contains(key.lookupKey())) {
-                found.put(key.toString(), Booking.voided(new TaskId(1), key, true));
+                found.put(key.toString(), Booking.damaged(key));
             }
             booking(payments.getOrDefault(key.lookupKey(), Payment.EMPTY), key, carriers)
                     .ifPresent(booking -> found.put(key.toString(), booking));
@@ -196,7 +212,7 @@ public final class Bookings {
      * Stripe's rows name a PaymentIntent and its charge. A charge that a payment already read has among its ids needs
      * no lookup.
      */
-    private Map<String, Payment> chargesLast(List<String> keys) throws SQLException {
+    private Map<String, Payment> paymentsOfRows(List<String> keys) throws SQLException {
         Map<String, Payment> found = new HashMap<>(payments(
                 keys.stream().filter(key -> !RowIds.isStripeCharge(key)).toList()));
         for (Payment payment : List.copyOf(found.values())) {
@@ -212,7 +228,7 @@ public final class Bookings {
         return found;
     }
 
-    /** A damaged payment counts as voided, so that its rows are reported and not recovered. */
+    /** By key. If one cannot be read, the keys are halved until it is alone, and it is noted as {@link #damaged}. */
     Map<String, Payment> payments(Collection<String> keys) throws SQLException {
         List<String> distinct =
                 keys.stream().filter(key -> !key.isEmpty()).distinct().toList();
@@ -231,6 +247,7 @@ public final class Bookings {
         }
     }
 
+    /** Reads the task of each movement of these payments: the one that carries its entry, or else that of its first event. */
     private Map<TaskId, LocalPayment> carriers(Collection<Payment> payments) throws SQLException {
         // Several ids lead to one payment, and hashing all of it is slow.
         Set<Payment> distinct = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -269,16 +286,9 @@ public final class Bookings {
         Map<EffectKey, Entry> standing = EntryRules.standing(payment.entries());
         Entry own = standing.get(effect);
         if (own == null) {
-            if (!isVoided(payment, effect)) {
-                return withoutEntry(payment, effect, carriers);
-            }
-            // The void of an adjustment that the provider never confirmed says nothing of the provider's movement.
-            boolean staysVoided = payment.facts().stream()
-                    .filter(fact -> fact.admission().coversMovement())
-                    .anyMatch(fact -> reports(payment, effect)
-                            .anyMatch(other ->
-                                    (!fact.isAdjustment() || !other.isAdjustment()) && fact.isSameMovement(other)));
-            return Optional.of(Booking.voided(lastTask(payment), effect, staysVoided));
+            return isVoided(payment, effect)
+                    ? Optional.of(voided(payment, effect))
+                    : withoutEntry(payment, effect, carriers);
         }
         // A capture that repeats its payment is entered with 0. A statement row for it lists that payment.
         Entry entry = own.amount().minor() != 0 || !effect.collects()
@@ -318,6 +328,17 @@ public final class Bookings {
         return Optional.of(new Booking(local, Optional.of(entry), !isWithheld && isIgnored(payment, entry.effect())));
     }
 
+    private static Booking voided(Payment payment, EffectKey effect) {
+        // The void of an adjustment that the provider never confirmed says nothing of the provider's movement.
+        boolean staysVoided = payment.facts().stream()
+                .filter(fact -> fact.admission().coversMovement())
+                .anyMatch(fact -> reports(payment, effect)
+                        .anyMatch(other ->
+                                (!fact.isAdjustment() || !other.isAdjustment()) && fact.isSameMovement(other)));
+        return Booking.voided(lastTask(payment), effect, staysVoided);
+    }
+
+    /** What the entry's amount rests on: an event, a running total of refunds, or an operator's word. */
     private static LocalPayment.Evidence evidence(Payment payment, Entry entry) {
         List<Fact> admitted = reports(payment, entry.effect())
                 .filter(fact -> fact.admission().state() == Fact.Admission.State.ADMITTED)

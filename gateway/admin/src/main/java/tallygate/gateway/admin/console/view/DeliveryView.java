@@ -5,12 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import tallygate.callback.Cause;
 import tallygate.callback.Sentence;
-import tallygate.gateway.admin.api.OrderQueryWording;
-import tallygate.gateway.admin.api.OrderTimeline;
 import tallygate.gateway.admin.api.TaskView;
-import tallygate.gateway.operations.TimelineEntry;
 import tallygate.gateway.payment.Correction;
-import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.TaskEvent;
 import tallygate.gateway.task.TaskId;
@@ -19,12 +15,16 @@ import tallygate.gateway.task.TaskState;
 import tallygate.gateway.task.WaitReason;
 
 /**
- * Where one delivery stands, and what an operator can do with it.
+ * What the console shows for one delivery: a headline ({@link #next}), the sentence under it ({@link #nextDetail}), and
+ * the buttons ({@link #actions}, {@link #correction}).
  *
+ * @param row the stored task
+ * @param task the same as the API shows it, with its status as a word
  * @param isProbing an outcome probe of the failed delivery is pending
  * @param route the state of its route, while it is pending
+ * @param requiresApproval a second user has to approve a resend
  * @param canResend a request to send it again would be accepted
- * @param target empty if it takes no correction, or the reader may make none
+ * @param target which void or undo its payment allows; empty if none, or if the reader may not correct
  */
 public record DeliveryView(
         TaskRow row,
@@ -70,6 +70,7 @@ public record DeliveryView(
                 task.eventType().equals("recovered") ? "order.recovered-statement" : "order.recovered-query");
     }
 
+    /** The CSS class for the colour of its status. */
     public String tone() {
         return task.followsCarrier()
                 ? ""
@@ -196,33 +197,5 @@ public record DeliveryView(
     /** Why a pending task's route is not delivering. */
     private Optional<OverviewView.Verdict> obstacle(PageContext context) {
         return TaskList.isOnHold(task) ? Optional.empty() : route.flatMap(lane -> lane.obstacle(context));
-    }
-
-    /**
-     * An entry's head, such as an attempt's number or a saga's request, and then what was stored about it.
-     */
-    public static String detail(PageContext context, TimelineEntry entry) {
-        String head = entry.head();
-        Sentence detail = entry.detail();
-        if (entry.kind().equals("copy")) {
-            return detail.isEmpty()
-                    ? context.text("order.duplicate-number", head)
-                    : context.text("order.duplicate-from", head, detail.english());
-        }
-        if (entry.kind().equals(OrderTimeline.QUERY)) {
-            String[] query = head.split(": ", 3);
-            return context.text(
-                    "order-query.of-account", query[0], context.text(OrderQueryWording.meaning(query[1], query[2])));
-        }
-        if (entry.kind().equals("statement-row") && !detail.isEmpty()) {
-            return context.text("saga.with-detail", head, context.text(MatchResult.label(detail.english())));
-        }
-        boolean isNumbered = entry.actor() == TimelineEntry.Actor.WORKER && head.matches("\\d+");
-        String label = entry.kind().startsWith("probe-") ? "order.probe-query" : "order.attempt";
-        String subject = isNumbered ? context.text(label, head) : head;
-        if (detail.isEmpty()) {
-            return subject;
-        }
-        return context.text("saga.with-detail", subject, context.text(detail));
     }
 }
