@@ -50,8 +50,8 @@ import tallygate.gateway.task.store.LaneIds;
 import tallygate.gateway.task.store.TaskRows;
 
 /**
- * Books a batch of tasks in one transaction: locks their payments, plans each, and writes the results. The number of
- * statements does not depend on the number of payments, except for audit entries and discrepancies.
+ * Books a batch of tasks in one transaction: locks their payments, plans each, and writes the results. Each statement
+ * serves many payments, except those for audit entries and discrepancies.
  */
 final class BookingTransaction {
     private static final Logger log = LoggerFactory.getLogger(BookingTransaction.class);

@@ -56,8 +56,8 @@ class BookingTest extends BookingRig<LedgerStoreRig> {
             counts.add(statements.get());
         }
         assertThat(counts.subList(1, 3))
-                .as("lock, hand bookings, payments, entries, tasks and commit")
-                .containsExactly(6, 6);
+                .as("lock, hand bookings, payments, entries, tasks by their three transitions, and commit")
+                .containsExactly(8, 8);
         assertThat(rig.number("SELECT COUNT(*) FROM ledger_entry WHERE delta_minor = 100 AND order_id <> ''"))
                 .isEqualTo(67);
 
@@ -70,7 +70,7 @@ class BookingTest extends BookingRig<LedgerStoreRig> {
         counted.bookNew(late, (_, _) -> false, 1, LEASE);
         assertThat(statements)
                 .as("one more discards the summaries of their hours")
-                .hasValue(7);
+                .hasValue(9);
     }
 
     @Test
