@@ -20,7 +20,7 @@ import tallygate.gateway.reconcile.store.ReconcileCodes;
 /**
  * The queue of statement downloads. Due times use the database's clock.
  *
- * <p>Stores the download queue. Each download is leased to one node at a time.
+ * <p>Each download is leased to one node at a time.
  */
 public final class FetchStore {
     private static final String[] STATES = {"wanted", "taken", "none", "given-up"};
