@@ -44,7 +44,7 @@ public final class CrashMonitor implements AutoCloseable {
     private final String host = ProcessInfo.hostName();
     private long updates;
     private boolean hasOthers;
-    private long reportedNanos;
+
     private long steadySinceNanos;
     private boolean isClosed;
 
@@ -63,12 +63,12 @@ public final class CrashMonitor implements AutoCloseable {
         if (updates == 0) {
             store.forget(REMEMBERED);
         }
-        store.recordAlive(run, host);
+        // If the database's clock jumps ahead, every node seems late, and so does this one.
+        boolean isOnTime = store.recordAlive(run, host, LATE);
         long now = nanos.getAsLong();
-        if (updates++ == 0 || now - reportedNanos > LATE.toNanos()) {
+        if (updates++ == 0 || !isOnTime) {
             steadySinceNanos = now;
         }
-        reportedNanos = now;
         if (hasOthers || updates <= UPDATES_AFTER_START || updates % UPDATES_PER_SEARCH == 0) {
             findBadNodes(now - steadySinceNanos >= SILENT.toNanos());
         }

@@ -17,6 +17,9 @@ public final class RunStore {
             ON DUPLICATE KEY UPDATE seen_at = UTC_TIMESTAMP(3)
         """;
 
+    private static final String STILL_ALIVE = """
+        UPDATE node_run SET seen_at = UTC_TIMESTAMP(3) WHERE id = ? AND seen_at >= UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
+        """;
     private static final String RUNS = """
         SELECT host, is_stopped, TIMESTAMPDIFF(MICROSECOND, started_at, UTC_TIMESTAMP(3)) DIV 1000 AS started_millis,
                TIMESTAMPDIFF(MICROSECOND, seen_at, UTC_TIMESTAMP(3)) DIV 1000 AS seen_millis
@@ -35,9 +38,19 @@ public final class RunStore {
         this.transactor = transactor;
     }
 
-    /** Notes that the process runs. */
-    public void recordAlive(long run, String host) {
-        transactor.update("record a running node", ALIVE, run, TextColumns.truncate(host, 255));
+    /**
+     * Notes that the process runs.
+     *
+     * @return false if, by the database's clock, it had not done so within {@code expected}
+     */
+    public boolean recordAlive(long run, String host, Duration expected) {
+        return transactor.autocommit("record a running node", session -> {
+            boolean isOnTime = session.update(STILL_ALIVE, run, expected) == 1;
+            if (!isOnTime) {
+                session.update(ALIVE, run, TextColumns.truncate(host, 255));
+            }
+            return isOnTime;
+        });
     }
 
     public void recordCleanStop(long run) {

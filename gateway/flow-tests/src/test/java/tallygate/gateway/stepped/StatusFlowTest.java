@@ -69,6 +69,28 @@ class StatusFlowTest {
     }
 
     @Test
+    void noNodeIsSilentBecauseTheDatabasesClockHasJumpedAhead() throws Exception {
+        pass(2);
+        gateway.execute(
+                "INSERT INTO node_run (id, host, started_at, seen_at) SELECT 7, 'other', started_at, seen_at FROM"
+                        + " node_run");
+        pass(1);
+
+        gateway.execute(
+                "UPDATE node_run SET started_at = started_at - INTERVAL 7 MINUTE, seen_at = seen_at - INTERVAL 7"
+                        + " MINUTE");
+        pass(1);
+
+        assertThat(gateway.get("/api/v1/alerts").body()).doesNotContain("node-down");
+        pass(3);
+        assertThat(sent("alerts"))
+                .as("unless it stays silent")
+                .singleElement()
+                .asString()
+                .contains("node-down");
+    }
+
+    @Test
     void aSilentNodeIsToldUntilAnotherTakesItsPlace() throws Exception {
         pass(2);
         gateway.execute(
