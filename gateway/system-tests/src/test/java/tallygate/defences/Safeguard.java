@@ -196,8 +196,8 @@ public enum Safeguard {
             "gateway.ingest.RoutingTest#returns404ForNonCanonicalPaths"),
     TRUNCATED_RESPONSE_CHECK(
             "callback-handlers:callback/outbound/HttpExchange",
-            "return new Called.Answered(status, headers, buffered.toByteArray(), body.isOver());",
-            "return new Called.Answered(status, headers, buffered.toByteArray(), false);",
+            "return new CallResult.Answered(status, headers, buffered.toByteArray(), body.isOver());",
+            "return new CallResult.Answered(status, headers, buffered.toByteArray(), false);",
             "callback.outbound.GuardedOutboundTest#abortsOversizedResponse"),
     CLOCK_SKEW_LIMIT(
             "gateway/core:gateway/node/ClockGuard",
