@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tallygate.callback.Sentence;
 import tallygate.gateway.encryption.PaymentColumns;
 import tallygate.gateway.jdbc.Batches;
@@ -27,9 +28,13 @@ final class TaskAmounts {
 
     private TaskAmounts() {}
 
-    /** The net of what the tasks' events state, once per movement. Empty for tasks without one. */
+    /**
+     * What the tasks' events state, once per movement; empty for tasks without one. Money in and money out are added up
+     * separately, since a payment and its full refund would otherwise read as nothing.
+     */
     static Sentence summary(JdbcSession session, List<TaskId> tasks) throws SQLException {
-        List<Money> amounts = new ArrayList<>();
+        List<Money> in = new ArrayList<>();
+        List<Money> out = new ArrayList<>();
         List<String> orders = new ArrayList<>();
         Set<String> movements = new HashSet<>();
         Batches.forEach(session, STATED, tasks, row -> {
@@ -37,13 +42,15 @@ final class TaskAmounts {
             if (effect.isEmpty() || movements.add(effect)) {
                 long minor = row.getLong("amount_minor");
                 boolean goesOut = EffectKey.parse(effect).sign() < 0;
-                amounts.add(new Money(goesOut ? -minor : minor, row.getString("currency")));
+                (goesOut ? out : in).add(new Money(goesOut ? -minor : minor, row.getString("currency")));
             }
             orders.add(row.text("biz_id"));
         });
-        return amounts.isEmpty()
-                ? Sentence.verbatim("")
-                : Sentence.of("effect.stated", Money.sums(amounts), orders(orders));
+        String sums = Stream.of(in, out)
+                .filter(direction -> !direction.isEmpty())
+                .map(Money::sums)
+                .collect(Collectors.joining(", "));
+        return sums.isEmpty() ? Sentence.verbatim("") : Sentence.of("effect.stated", sums, orders(orders));
     }
 
     static String orders(List<String> orders) {

@@ -290,6 +290,32 @@ class AnswerFlowTest {
     }
 
     @Test
+    void anApproverSeesBothAPaymentAndItsFullRefund() throws Exception {
+        startWithApprovals();
+        gateway.receiver().respond("/orders", 500);
+        shop.intent("A", 5000);
+        shop.refund("A", "re_1", 5000);
+        shop.approved(
+                "keys",
+                "revoke",
+                "--endpoint",
+                "shop",
+                "--key",
+                "secret-1",
+                "--from",
+                gateway.now().minusSeconds(60).toString());
+        String tasks = "[\"%s\",\"%s\"]".formatted(shop.task("intent_A"), shop.task("refund_re_1"));
+
+        long request = gateway.post("/api/v1/tasks/release", "{\"tasks\":" + tasks + ",\"reason\":\"genuine\"}")
+                .json()
+                .required("approval")
+                .asLong();
+
+        assertThat(approvals.find(request).orElseThrow().effect().english())
+                .contains("Amount: " + new Money(5000, "EUR").text() + ", " + new Money(-5000, "EUR").text() + ".");
+    }
+
+    @Test
     void aPeriodThatWasClosedWithoutMoneyHadZeroAtClosing() throws Exception {
         start("");
         reconcile();
