@@ -141,7 +141,10 @@ class AlipayShopFlowTest {
     }
 
     private void decide(String verb) {
-        JsonNode report = open().getFirst();
+        decide(open().getFirst(), verb);
+    }
+
+    private void decide(JsonNode report, String verb) {
         var response = gateway.post(
                 "/api/v1/discrepancies/" + report.path("id").asText() + "/" + verb,
                 "{\"version\":" + report.path("version") + ",\"reason\":\"seen\"}");
@@ -172,6 +175,48 @@ class AlipayShopFlowTest {
 
         assertCompleteWithNet(4000);
         assertThat(gateway.receiver().requests("/plugin")).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"n1", "n2"})
+    void aVoidIsNotUndoneWhileTheShopIsSaidToHaveItsMoney(String notice) throws Exception {
+        gateway.writeConfig("""
+            approvals: off
+            endpoints: [{ name: shop, provider: alipay, public-key: "%s", environment: live, opened: 2020-01-01, route: books }]
+            routes: { books: { handler: { kind: http, url: RECEIVER/books } } }
+            statements: { shop: { format: alipay, recover: never } }
+            """.formatted(ALIPAY.publicKey()));
+        gateway.restart();
+        pay("A");
+        notifyRefund("A", "TRADE_SUCCESS", 10);
+        listRefund("A", 10);
+        String task = gateway.column("SELECT id FROM async_task WHERE event_id = '" + notice + "'")
+                .getFirst();
+        assertThat(gateway.command("ledger", "void", task, "--reason", "a mistake")
+                        .exit())
+                .isZero();
+        importBill();
+        reconcile();
+        String kind = notice.equals("n1") ? "callback-missing" : "refund-unknown";
+        JsonNode report = open().stream()
+                .filter(one -> one.path("kind").asText().equals(kind))
+                .findFirst()
+                .orElseThrow();
+        decide(report, "resolve");
+        int delivered = gateway.receiver().requests("/books").size();
+        String[] undo = {"ledger", "adjust", "--undo-void", task, "--reason", "it was genuine"};
+
+        assertThat(gateway.command(undo).err()).contains("take that answer back");
+        gateway.advance(Duration.ofSeconds(10));
+        assertThat(gateway.receiver().requests("/books")).hasSize(delivered);
+
+        decide(
+                gateway.get("/api/v1/discrepancies/" + report.path("id").asText())
+                        .json(),
+                "reopen");
+        assertThat(gateway.command(undo).err()).isEmpty();
+        assertCompleteWithNet(4000);
+        assertThat(gateway.receiver().orders("/books")).isEqualTo(Map.of("A", 4000L));
     }
 
     @ParameterizedTest

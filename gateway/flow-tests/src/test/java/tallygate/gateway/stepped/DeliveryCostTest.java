@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.callback.guard.EffectGuard;
 import tallygate.gateway.database.TestDatabases;
+import tallygate.imitation.StripeEvents;
 
 /**
  * Bounds the database's work for each event of a batch, from its ACK until it is done, polls included. On a batched
@@ -66,6 +67,21 @@ class DeliveryCostTest {
         pay();
         assertCost(EVENTS, statements, rows);
         assertThat(gateway.receiver().requests("/")).hasSize(1 + EVENTS);
+    }
+
+    /** Nothing is batched here. The bound is the count of 0.12.0, which had no log of corrections and no check. */
+    @Test
+    void aCheckoutPaymentWhoseEventsArriveOneByOne() throws Exception {
+        start("handler: { kind: http, url: RECEIVER }");
+        checkout("first");
+        long before = statements();
+
+        checkout("A");
+
+        assertThat(statements() - before)
+                .as("statements, with those of the ACKs")
+                .isLessThanOrEqualTo(19);
+        assertThat(gateway.receiver().orders("/")).containsEntry("A", 900L);
     }
 
     @Test
@@ -164,6 +180,25 @@ class DeliveryCostTest {
         for (int i = 0; i < EVENTS; i++) {
             assertThat(gateway.stripe("shop", gateway.payment("A" + i, 900))).isEqualTo(200);
         }
+    }
+
+    private void checkout(String order) throws Exception {
+        String ofOrder = "\"metadata\":{\"order_id\":\"" + order + "\"}";
+        send(order, "charge.succeeded", """
+            "id":"ch_%1$s","object":"charge","payment_intent":"pi_%1$s","amount":900,"amount_captured":900,"captured":true,"paid":true,"status":"succeeded"
+            """.formatted(order));
+        send(order, "payment_intent.succeeded", """
+            "id":"pi_%s","object":"payment_intent","amount_received":900,"status":"succeeded",%s
+            """.formatted(order, ofOrder));
+        send(order, "checkout.session.completed", """
+            "id":"cs_%1$s","object":"checkout.session","payment_intent":"pi_%1$s","amount_total":900,"mode":"payment","payment_status":"paid",%2$s
+            """.formatted(order, ofOrder));
+    }
+
+    private void send(String order, String type, String fields) throws Exception {
+        String event = StripeEvents.liveEvent(type + order, type, gateway.now(), fields + ",\"currency\":\"eur\"");
+        assertThat(gateway.stripe("shop", event)).isEqualTo(200);
+        runInBatches();
     }
 
     /** Ten minutes late, so that it is compared with the newer events. */

@@ -784,6 +784,11 @@ final class MoneyWorld {
             approvals.request(new OperatorAction.UndoVoid(task.id()), OPERATOR, "simulated");
         } catch (StoreException e) {
             if (e.getMessage().contains("a person has said that the shop has its money")) {
+                assertThat(bookkeeper.accepted())
+                        .as(
+                                "the movements that were said to be in the shop, when the undo of %s was refused",
+                                task.eventId())
+                        .anyMatch(real -> real.events().contains(task.eventId()));
                 return;
             }
             boolean isVoidUnbooked = !tasks(other -> other.payment().booking().isVoided()

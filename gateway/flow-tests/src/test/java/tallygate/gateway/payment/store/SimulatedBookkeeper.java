@@ -185,6 +185,14 @@ final class SimulatedBookkeeper {
         return "accepted " + effect;
     }
 
+    /** The movements of which it has said that the shop has them. */
+    List<RealMovement> accepted() {
+        return standing.stream()
+                .filter(booked -> booked.adjustment() == null)
+                .map(Booked::real)
+                .toList();
+    }
+
     private void remember(Booked booked) {
         unbooked.remove(booked.real());
         standing.add(booked);
