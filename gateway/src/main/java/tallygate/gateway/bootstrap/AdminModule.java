@@ -123,7 +123,7 @@ import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.bootstrap.factory.RouteChecks;
 import tallygate.gateway.bootstrap.factory.SagaDefinitionFactory;
 import tallygate.gateway.bootstrap.factory.SelectionFactory;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.identity.Passwords;
 import tallygate.gateway.identity.Secrets;
 import tallygate.gateway.identity.TokenExpiryMonitor;
@@ -152,7 +152,7 @@ import tallygate.gateway.worker.dispatch.DeliveryFactory;
 
 /** Builds the admin API and the console. {@link #routes} lists every route of the management listener. */
 public final class AdminModule {
-    private final MySqlStores stores;
+    private final Database database;
     private final RuntimeContext runtime;
     private final Management management;
     private final Supplier<Loading.Loaded> configuration;
@@ -174,7 +174,7 @@ public final class AdminModule {
     private final PendingForms pendingForms = new PendingForms();
 
     public AdminModule(
-            MySqlStores stores,
+            Database database,
             RuntimeContext runtime,
             Management management,
             Supplier<Loading.Loaded> configuration,
@@ -187,7 +187,7 @@ public final class AdminModule {
             Function<String, Binding> candidateKeys,
             Supplier<RecentDeliveries> recentDeliveries,
             Supplier<List<Incident>> activeIncidents) {
-        this.stores = stores;
+        this.database = database;
         this.runtime = runtime;
         this.management = management;
         this.configuration = configuration;
@@ -199,34 +199,34 @@ public final class AdminModule {
         this.keyService = keyService;
         this.candidateKeys = candidateKeys;
         this.routeStatus = new RouteStatusReader(
-                stores.admin(),
-                stores.lanes(),
-                stores.nodes(),
-                stores.reconcile().taskHealth(),
-                stores.backoff(),
+                database.admin(),
+                database.lanes(),
+                database.nodes(),
+                database.taskHealth(),
+                database.backoff(),
                 this::configSummary,
                 route -> Optional.ofNullable(config().routes().get(route))
-                        .flatMap(known -> RouteChecks.of(known, stores.balances(BookingContext.NONE))));
-        this.alerts = new AlertsApi(stores::openAlerts, runtime.clock());
-        this.incidents = new IncidentsApi(stores::incidents, activeIncidents, runtime.clock());
+                        .flatMap(known -> RouteChecks.of(known, database.balances(BookingContext.NONE))));
+        this.alerts = new AlertsApi(database::openAlerts, runtime.clock());
+        this.incidents = new IncidentsApi(database::incidents, activeIncidents, runtime.clock());
         this.overview = new OverviewReader(
-                stores.admin(),
-                stores.operations(),
-                stores.tokens(),
-                stores.rejectedPayments(),
+                database.admin(),
+                database.operations(),
+                database.tokens(),
+                database.rejectedPayments(),
                 runtime,
                 endpoints,
                 routeStatus,
                 alerts,
                 incidents,
                 recentDeliveries,
-                () -> stores.publicUrls().read(EndpointFactory.publicUrls(config(), bindings.get())));
+                () -> database.publicUrls().read(EndpointFactory.publicUrls(config(), bindings.get())));
         this.views = new Views(
-                stores.operations(),
+                database.operations(),
                 runtime.clock(),
                 overview::attentionCount,
                 () -> config().routes().keySet());
-        this.tokenExpiry = new TokenExpiryMonitor(stores.tokens(), runtime.alerts());
+        this.tokenExpiry = new TokenExpiryMonitor(database.tokens(), runtime.alerts());
         var random = new SecureRandom();
         this.passwords = new Passwords(random);
         this.secrets = new Secrets(random);
@@ -234,9 +234,9 @@ public final class AdminModule {
 
     private Mentions mentions() {
         return new Mentions(
-                stores.reconcile().statements(),
-                stores.discrepancies(),
-                stores.rejected(),
+                database.statements(),
+                database.discrepancies(),
+                database.rejected(),
                 () -> configSummary().accounts());
     }
 
@@ -245,11 +245,11 @@ public final class AdminModule {
     }
 
     private ApprovalStore approvals() {
-        return stores.approvals(requiresApproval(), EndpointFactory.adjustments(this::config, ids));
+        return database.approvals(requiresApproval(), EndpointFactory.adjustments(this::config, ids));
     }
 
     private SagaAdminStore sagaAdmin() {
-        return stores.sagaAdmin()
+        return database.sagaAdmin()
                 .withConfiguredVersions(name -> Optional.ofNullable(
                                 config().sagas().definitions().get(name))
                         .map(SagaConfig::version));
@@ -260,15 +260,15 @@ public final class AdminModule {
     }
 
     public AccountService accounts() {
-        return new AccountService(stores.identity(), stores.tokens(), passwords, secrets);
+        return new AccountService(database.identity(), database.tokens(), passwords, secrets);
     }
 
     private BulkPlans plans() {
-        return new BulkPlans(stores.operations(), stores.bulk());
+        return new BulkPlans(database.operations(), database.bulk());
     }
 
     private JobsApi jobs() {
-        return new JobsApi(plans(), stores.bulk(), approvals());
+        return new JobsApi(plans(), database.bulk(), approvals());
     }
 
     /** The first user and its one-time password, to be shown once; empty when there are users. */
@@ -284,13 +284,13 @@ public final class AdminModule {
     private OidcLoginService oidcLogin(OidcConfig settings) {
 
         Outbound outbound = runtime.outbound();
-        OidcSignIn oidc = new OidcSignIn(settings, outbound, stores.attempts(), secrets, runtime.clock());
-        return new OidcLoginService(oidc, stores.attempts(), stores.identity(), signIn(), runtime.clock());
+        OidcSignIn oidc = new OidcSignIn(settings, outbound, database.attempts(), secrets, runtime.clock());
+        return new OidcLoginService(oidc, database.attempts(), database.identity(), signIn(), runtime.clock());
     }
 
     private PasswordLoginService signIn() {
         return new PasswordLoginService(
-                stores.identity(), passwords, secrets, runtime.clock(), SessionTimes.standard());
+                database.identity(), passwords, secrets, runtime.clock(), SessionTimes.standard());
     }
 
     public void checkKeyExpiry() {
@@ -305,30 +305,30 @@ public final class AdminModule {
     /** The whole management listener except its socket. */
     public AdminDispatcher dispatcher(String managementToken) {
         var authenticator = new AccountAuthenticator(
-                stores.identity(), stores.tokens(), runtime.clock(), SessionTimes.standard(), managementToken);
+                database.identity(), database.tokens(), runtime.clock(), SessionTimes.standard(), managementToken);
         return new AdminDispatcher(
                 new AdminRouter(routes()),
                 authenticator,
-                stores.idempotency(),
+                database.idempotency(),
                 views::problem,
                 pendingForms,
-                stores.reasons()::decrypt,
+                database.reasons()::decrypt,
                 config().database().poolSize(),
                 runtime.nanos());
     }
 
     public List<AdminRoute> routes() {
-        OperationsStore operations = stores.operations();
-        TasksApi tasks = new TasksApi(stores.admin(), approvals(), operations);
-        var replayPlanner = new ReplayPlanner(operations, stores.bulk());
+        OperationsStore operations = database.operations();
+        TasksApi tasks = new TasksApi(database.admin(), approvals(), operations);
+        var replayPlanner = new ReplayPlanner(operations, database.bulk());
         var replays = new ReplayApi(replayPlanner, jobs());
-        var reconciliation = new ReconciliationFactory(this::config, bindings, stores, ids, runtime);
+        var reconciliation = new ReconciliationFactory(this::config, bindings, database, ids, runtime);
         OrderQueryService orderQueries = reconciliation.orderQueryService();
         var timeline = new OrderTimeline(operations, orderQueries);
-        var asking = new OrderQueriesApi(orderQueries, () -> lostWebhooks().ofAccounts(), stores.admin());
+        var asking = new OrderQueriesApi(orderQueries, () -> lostWebhooks().ofAccounts(), database.admin());
         var history = new HistoryApi(
-                new HistoryReader(stores.history(), new IncidentMarks(incidents, runtime.clock())),
-                stores.lanes(),
+                new HistoryReader(database.history(), new IncidentMarks(incidents, runtime.clock())),
+                database.lanes(),
                 new EndpointsApi(endpoints),
                 runtime.clock());
         List<AdminRoute> routes = new ArrayList<>();
@@ -336,181 +336,191 @@ public final class AdminModule {
         // Administration API
         routes.addAll(new SystemApi(management, ProcessInfo.version()).routes(() -> routes));
         routes.addAll(tasks.routes());
-        routes.addAll(new AuditApi(stores.admin(), stores.auditChain()).routes());
+        routes.addAll(new AuditApi(database.admin(), database.auditChain()).routes());
         routes.addAll(new AccountsApi(accounts()).routes());
-        routes.addAll(new ReleasesApi(stores.admin(), approvals()).routes());
+        routes.addAll(new ReleasesApi(database.admin(), approvals()).routes());
         routes.addAll(new ApprovalsApi(approvals()).routes());
         routes.addAll(new SearchApi(
                         operations,
-                        stores.admin(),
+                        database.admin(),
                         () -> configSummary().accounts(),
                         runtime.clock(),
                         mentions(),
                         timeline)
                 .routes());
         routes.addAll(jobs().routes());
-        routes.addAll(new PrivacyApi(approvals(), stores.revocations(), stores.vault()).routes());
-        routes.addAll(new ConflictsApi(stores.operations()).routes());
+        routes.addAll(new PrivacyApi(approvals(), database.revocations(), database.vault()).routes());
+        routes.addAll(new ConflictsApi(database.operations()).routes());
         StatementService statements = reconciliation.statementService();
         var discrepancies =
-                new DiscrepancyMoves(stores.discrepancies(), stores.reconcile().statements(), statements, sagaAdmin());
+                new DiscrepancyMoves(database.discrepancies(), database.statements(), statements, sagaAdmin());
         routes.addAll(new DiscrepanciesApi(discrepancies).routes());
-        var responseForms = new ResponseFormsApi(stores.responseForms(), stores.discrepancies(), approvals());
+        var responseForms = new ResponseFormsApi(database.responseForms(), database.discrepancies(), approvals());
         routes.addAll(responseForms.routes());
         routes.addAll(history.routes());
 
         // Console
         routes.addAll(new Assets().routes());
         Optional<OidcConfig> oidc = config().server().management().oidc();
-        routes.addAll(new LoginPages(views, signIn(), stores.identity(), pendingForms, oidc.isPresent()).routes());
+        routes.addAll(new LoginPages(views, signIn(), database.identity(), pendingForms, oidc.isPresent()).routes());
         oidc.ifPresent(settings -> routes.addAll(new OidcPages(oidcLogin(settings)).routes()));
         routes.addAll(new OverviewPage(
                         views,
                         overview,
                         this::coverage,
-                        new ActivityReader(stores.ledger()),
+                        new ActivityReader(database.ledger()),
                         history,
-                        stores.isEncrypted())
+                        database.isEncrypted())
                 .routes());
         routes.addAll(alerts.routes());
         routes.addAll(incidents.routes());
         routes.addAll(new AlertsPage(views, overview, incidents).routes());
         routes.addAll(new ManualPages(views).routes());
         var payments = new PaymentListApi(
-                stores.paymentList(),
+                database.paymentList(),
                 orderLedger(),
                 sagaAdmin(),
-                stores.discrepancies(),
+                database.discrepancies(),
                 orderQueries,
-                stores.rejectedPayments(),
+                database.rejectedPayments(),
                 new TimedScans(runtime.clock()));
         var taskPages = new TaskPages(
                 views,
                 operations,
-                stores.admin(),
+                database.admin(),
                 tasks,
-                stores.probes(),
+                database.probes(),
                 payments,
                 this::configSummary,
                 routeStatus,
                 timeline,
-                stores.ledger(),
+                database.ledger(),
                 asking);
         routes.addAll(taskPages.routes());
-        routes.addAll(new DeliveryActions(stores.admin(), operations, tasks, stores.discrepancies()).routes());
+        routes.addAll(new DeliveryActions(database.admin(), operations, tasks, database.discrepancies()).routes());
         routes.addAll(payments.routes());
         routes.addAll(new PaymentListPages(views, payments, asking, operations, taskPages::namesATask).routes());
         routes.addAll(asking.routes());
         routes.addAll(new OrderQueryPages(views, asking).routes());
         routes.addAll(new RequestPages(
                         views,
-                        stores.admin(),
+                        database.admin(),
                         operations,
                         DeliveryFactory::of,
-                        SelectionFactory.payments(stores),
+                        SelectionFactory.payments(database),
                         this::config,
                         this::configSummary)
                 .routes());
-        routes.addAll(new ReleasePages(new ReleasesApi(stores.admin(), approvals())).routes());
-        routes.addAll(new JobPages(views, plans(), jobs(), replays, stores.bulk(), routeStatus).routes());
+        routes.addAll(new ReleasePages(new ReleasesApi(database.admin(), approvals())).routes());
+        routes.addAll(new JobPages(views, plans(), jobs(), replays, database.bulk(), routeStatus).routes());
         routes.addAll(replays.routes());
         routes.addAll(new DeliveryPages(
                         views,
                         operations,
-                        stores.admin(),
+                        database.admin(),
                         plans(),
                         replayPlanner,
                         this::configSummary,
                         mentions(),
                         new TimedScans(runtime.clock()))
                 .routes());
-        routes.addAll(new RejectedPayloadPages(views, stores.rejected(), stores.admin(), this::configSummary).routes());
+        routes.addAll(
+                new RejectedPayloadPages(views, database.rejected(), database.admin(), this::configSummary).routes());
         routes.addAll(new ConflictPages(views, operations).routes());
         routes.addAll(new ReconciliationPage(
                         views,
-                        stores.discrepancies(),
-                        stores.reconcile().statements(),
-                        new PeriodReports(stores.reconcile().reconciliation(), stores.ledger()),
+                        database.discrepancies(),
+                        database.statements(),
+                        new PeriodReports(database.reconciliation(), database.ledger()),
                         reconciliation.statementService()::account,
                         this::coverage)
                 .routes());
         routes.addAll(new DiscrepancyPages(
-                        views, discrepancies, stores.ledger(), stores.admin(), sagaAdmin(), responseForms, approvals())
+                        views,
+                        discrepancies,
+                        database.ledger(),
+                        database.admin(),
+                        sagaAdmin(),
+                        responseForms,
+                        approvals())
                 .routes());
         routes.addAll(new StatementPages(
-                        views,
-                        stores.reconcile().statements(),
-                        () -> configSummary().accounts())
+                        views, database.statements(), () -> configSummary().accounts())
                 .routes());
         routes.addAll(new SagaPages(views, sagaAdmin(), approvals(), saga -> SagaDefinitionFactory.feed(config(), saga))
                 .routes());
-        routes.addAll(
-                new LanePages(views, stores.lanes(), stores.backoff(), routeStatus, stores.responseForms(), history)
-                        .routes());
+        routes.addAll(new LanePages(
+                        views, database.lanes(), database.backoff(), routeStatus, database.responseForms(), history)
+                .routes());
         routes.addAll(new SystemPages(
-                        views, operations, stores.auditChain(), this::configSummary, stores.nodes(), runtime.meters())
+                        views,
+                        operations,
+                        database.auditChain(),
+                        this::configSummary,
+                        database.nodes(),
+                        runtime.meters())
                 .routes());
         routes.addAll(new UserPages(views, accounts()).routes());
         routes.addAll(new ApprovalPages(views, approvals()).routes());
-        routes.addAll(new PrivacyPages(views, operations, approvals(), stores.revocations(), stores.vault()).routes());
+        routes.addAll(
+                new PrivacyPages(views, operations, approvals(), database.revocations(), database.vault()).routes());
 
         // Merchant API and reconciliation
         var submissions = new TaskSubmissionService(
-                stores.shopIntake(ids), ids, () -> config().routes().keySet());
-        routes.addAll(new ShopApi(submissions, results, stores.arrivals(), stores.shop(), shopRole()).routes());
+                database.connections().shopIntake(ids),
+                ids,
+                () -> config().routes().keySet());
+        routes.addAll(new ShopApi(submissions, results, database.arrivals(), database.shop(), shopRole()).routes());
         ShopComparisonApi comparisons = reconciliation.shopComparisons();
         routes.addAll(comparisons.routes());
         routes.addAll(new ShopComparisonPage(views, comparisons, runtime.nanos()).routes());
         routes.addAll(new LanesApi(
-                        stores.lanes(),
-                        stores.nodes(),
-                        stores.probes(),
-                        stores.backoff(),
-                        stores.reconcile().taskHealth(),
-                        stores.admin(),
+                        database.lanes(),
+                        database.nodes(),
+                        database.probes(),
+                        database.backoff(),
+                        database.taskHealth(),
+                        database.admin(),
                         route -> Optional.ofNullable(config().routes().get(route))
                                 .map(RouteConfig::concurrency)
                                 .orElse(0))
                 .routes());
         routes.addAll(new PaymentsApi(orderLedger(), reconciliation.backfill()).routes());
         var ledger = new LedgerApi(
-                stores.ledger(),
+                database.ledger(),
                 approvals(),
-                stores.admin(),
+                database.admin(),
                 () -> PaymentModule.accountNames(config()),
                 runtime.clock());
         routes.addAll(ledger.routes());
-        var adjustments = new AdjustmentsApi(stores.ledger(), approvals(), runtime.clock());
+        var adjustments = new AdjustmentsApi(database.ledger(), approvals(), runtime.clock());
         routes.addAll(adjustments.routes());
-        routes.addAll(new LedgerCheckApi(stores.ledgerCheck(), stores.ledger(), approvals(), runtime.clock()).routes());
+        routes.addAll(
+                new LedgerCheckApi(database.ledgerCheck(), database.ledger(), approvals(), runtime.clock()).routes());
         routes.addAll(new PaymentPages(views, ledger, adjustments, requiresApproval()).routes());
         routes.addAll(new AdjustmentPages(views, adjustments, this::configSummary, requiresApproval()).routes());
         routes.addAll(new OrdersApi(
-                        stores.reconcile().orders(),
+                        database.orders(),
                         () -> config().endpoints().stream()
                                 .map(EndpointConfig::account)
                                 .collect(Collectors.toSet()),
                         new ConfiguredAccounts(this::config, bindings)::askable)
                 .routes());
-        routes.addAll(new StatementsApi(
-                        statements,
-                        stores.reconcile().statements(),
-                        stores.reconcile().fetches(),
-                        stores.reconcile().inquiries())
+        routes.addAll(new StatementsApi(statements, database.statements(), database.fetches(), database.inquiries())
                 .routes());
-        PeriodReports reports = new PeriodReports(stores.reconcile().reconciliation(), stores.ledger());
-        BooksApi books =
-                new BooksApi(statements, reports, stores.discrepancies(), approvals(), stores.admin(), runtime.clock());
+        PeriodReports reports = new PeriodReports(database.reconciliation(), database.ledger());
+        BooksApi books = new BooksApi(
+                statements, reports, database.discrepancies(), approvals(), database.admin(), runtime.clock());
         routes.addAll(books.routes());
         routes.add(BooksApi.coverageRoute(this::coverage));
         routes.addAll(new BookPages(views, books, reports).routes());
-        routes.addAll(new UploadPages(views, statements, stores.reconcile().statements()).routes());
+        routes.addAll(new UploadPages(views, statements, database.statements()).routes());
 
         // Endpoints and their keys
-        routes.addAll(new RejectedApi(keyService, stores.admin(), stores.rejectedPayments()).routes());
-        routes.addAll(
-                new KeysApi(keyService, candidateKeys, stores.revocations(), new TimedScans(runtime.clock())).routes());
-        routes.addAll(new RejectedPages(views, keyService, stores.rejectedPayments()).routes());
+        routes.addAll(new RejectedApi(keyService, database.admin(), database.rejectedPayments()).routes());
+        routes.addAll(new KeysApi(keyService, candidateKeys, database.revocations(), new TimedScans(runtime.clock()))
+                .routes());
+        routes.addAll(new RejectedPages(views, keyService, database.rejectedPayments()).routes());
         routes.addAll(new EndpointsApi(endpoints).routes());
         routes.addAll(new EndpointPages(
                         views, endpoints, operations, name -> lostWebhooks().ofEndpoint(name), history)
@@ -524,11 +534,11 @@ public final class AdminModule {
 
     private ShopRole shopRole() {
         return new ShopRole(
-                stores.shop(),
+                database.shop(),
                 () -> PaymentModule.accountNames(config()).values().stream()
                         .flatMap(List::stream)
                         .toList(),
-                account -> stores.accounts().provider(account).isPresent(),
+                account -> database.accounts().provider(account).isPresent(),
                 this::destination);
     }
 
@@ -585,18 +595,18 @@ public final class AdminModule {
 
     private OrderLedger orderLedger() {
         return new OrderLedger(
-                stores.ledger(), stores.payments(ConfiguredBookingContext.of(this::config, bindings), ids));
+                database.ledger(), database.payments(ConfiguredBookingContext.of(this::config, bindings), ids));
     }
 
     private LostWebhooksFactory lostWebhooks() {
         return new LostWebhooksFactory(
-                config(), bindings.get(), stores.reconcile().merchantProofs().failed());
+                config(), bindings.get(), database.merchantProofs().failed());
     }
 
     private List<Coverage> coverage() {
         return new ConfiguredAccounts(this::config, bindings)
                 .coverage(
-                        stores.reconcile().reconciliation().reports(),
-                        stores.reconcile().merchantProofs().failed());
+                        database.reconciliation().reports(),
+                        database.merchantProofs().failed());
     }
 }

@@ -26,7 +26,7 @@ import tallygate.gateway.bootstrap.factory.AlertChannelFactory;
 import tallygate.gateway.bootstrap.factory.OwnClasses;
 import tallygate.gateway.bootstrap.jobs.IntakeAlertsJob;
 import tallygate.gateway.bootstrap.jobs.SandboxAlertsJob;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.local.ClassPathJars;
 import tallygate.gateway.local.JarConflict;
 import tallygate.gateway.node.CrashMonitor;
@@ -105,7 +105,7 @@ final class AlertModule implements AutoCloseable {
 
     /** Adds what needs the database: coordination with other nodes, and the alerts about tasks. */
     void open(
-            MySqlStores stores,
+            Database stores,
             long incarnation,
             IntakeAlertsJob intake,
             Supplier<GatewayConfig> config,
@@ -120,7 +120,7 @@ final class AlertModule implements AutoCloseable {
         var monitor = new CrashMonitor(stores.runs(), incarnation, alertManager, runtime.nanos());
         crashes = Optional.of(monitor);
         jobs.schedule("crash-alerts", CrashMonitor.INTERVAL, monitor::update);
-        var health = stores.reconcile().taskHealth();
+        var health = stores.taskHealth();
         var streaks = new FailureStreaks(runtime.meters(), runtime.clock());
         var taskAlerts = new TaskAlerts(health, stores.admin(), alertManager, ProcessInfo.nodeName(), streaks::since);
         var money = new WaitingMoney(stores.backoff(), stores.operations());

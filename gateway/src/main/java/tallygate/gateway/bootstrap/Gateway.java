@@ -46,7 +46,7 @@ import tallygate.gateway.bootstrap.jobs.BookingJobs;
 import tallygate.gateway.bootstrap.jobs.IntakeAlertsJob;
 import tallygate.gateway.bootstrap.jobs.LostWebhookAlerts;
 import tallygate.gateway.bootstrap.jobs.MaintenanceJobs;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.history.HistoryWriter;
 import tallygate.gateway.history.Traffic;
 import tallygate.gateway.http.HttpListener;
@@ -88,7 +88,7 @@ public final class Gateway {
     private final ActivityWatch activity;
     private final AlertModule alerts;
     private final RuntimeContext runtime;
-    private final MySqlStores stores;
+    private final Database stores;
     private final ClockGuard clock;
     private final RestorePause restore;
     private final NodeMembership node;
@@ -117,7 +117,7 @@ public final class Gateway {
     private volatile boolean isLoadingHistory;
     private volatile boolean isDraining;
 
-    private Gateway(Loading.Loaded loaded, EndpointBindings bindings, MySqlStores stores, RuntimeContext base) {
+    private Gateway(Loading.Loaded loaded, EndpointBindings bindings, Database stores, RuntimeContext base) {
         GatewayConfig config = loaded.config();
         this.activity = new ActivityWatch(base);
         this.alerts = new AlertModule(config, base.withJobRunner(activity.backoff()));
@@ -144,7 +144,8 @@ public final class Gateway {
         this.localHandlers = new LocalHandlers(
                 runtime,
                 stores.handlerNames(),
-                database -> DatabaseSource.withEmbeddedSchema(database, config, stores.settings()));
+                database -> DatabaseSource.withEmbeddedSchema(
+                        database, config, stores.connections().settings()));
         this.clock =
                 new ClockGuard(config.work().clockSkewMax(), this::setSuspended, runtime.alerts(), this::serverChanged);
         this.node = new NodeMembership(
@@ -159,7 +160,7 @@ public final class Gateway {
         this.certificates = new CertificateModule(config.dataDir(), runtime, this::certificatesChanged);
         this.bindings = certificates.addCertificates(config.endpoints(), bindings);
         this.intake = new CallbackIntake(
-                () -> committed.watch(stores.webhookIntake("writer", node::newId)),
+                () -> committed.watch(stores.connections().webhookIntake("writer", node::newId)),
                 stores.rejected(),
                 stores.duplicates(),
                 handOver,
@@ -170,12 +171,12 @@ public final class Gateway {
                 EndpointFactory.rejectionLimits(config),
                 EndpointFactory.table(config, this.bindings));
 
-        this.confirmations = new ConfirmationModule(intake, stores.reconcile().gaps(), stores.discrepancies(), runtime);
+        this.confirmations = new ConfirmationModule(intake, stores.gaps(), stores.discrepancies(), runtime);
     }
 
     /** Starts listening. Callbacks get a retry response until {@link #open()} has leased a node number. */
     public static Gateway listen(
-            Loading.Loaded loaded, EndpointBindings bindings, MySqlStores stores, RuntimeContext runtime) {
+            Loading.Loaded loaded, EndpointBindings bindings, Database stores, RuntimeContext runtime) {
         DatabaseSource.followPassword(loaded, stores);
         Gateway gateway = new Gateway(loaded, bindings, stores, runtime);
         gateway.start();
@@ -183,8 +184,8 @@ public final class Gateway {
     }
 
     private void start() {
-        stores.addConnectionLossListener(intake::databaseChanged);
-        stores.addConnectionLossListener(committed::serverMayHaveChanged);
+        stores.connections().addConnectionLossListener(intake::databaseChanged);
+        stores.connections().addConnectionLossListener(committed::serverMayHaveChanged);
         listener = HttpListener.start(
                 ListenerFactory.callbacks(loaded.config().server()),
                 intake,
@@ -288,7 +289,7 @@ public final class Gateway {
         publicUrls = urlChecks;
         urlChecks.start();
         activity.start(stores.nodes());
-        stores.connectAll();
+        stores.connections().connectAll();
     }
 
     /** Records that a startup attempt failed, so that an outage is reported before the gateway has ever opened. */
@@ -460,8 +461,10 @@ public final class Gateway {
                                         config.routes(),
                                         tools,
                                         route -> inProcessHandler(route, config),
-                                        database ->
-                                                DatabaseSource.withEmbeddedSchema(database, config, stores.settings())),
+                                        database -> DatabaseSource.withEmbeddedSchema(
+                                                database,
+                                                config,
+                                                stores.connections().settings())),
                                 config,
                                 intake::endpoint,
                                 ForwardingFactory.Stores.of(stores),

@@ -5,7 +5,8 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.BooleanSupplier;
 import tallygate.callback.handler.ResultTokens;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.core.Connections;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.node.DatabaseHealth;
 import tallygate.gateway.node.NodeMembership;
 import tallygate.gateway.node.ProcessInfo;
@@ -41,11 +42,11 @@ final class GatewayGauges {
         }
     }
 
-    static void register(MySqlStores stores, MeterRegistry meters) {
-        Gauge.builder("tallygate.pool.busy", stores, MySqlStores::busyConnections)
+    static void register(Database stores, MeterRegistry meters) {
+        Gauge.builder("tallygate.pool.busy", stores.connections(), Connections::busyConnections)
                 .description("Pooled database connections in use, excluding dedicated ones.")
                 .register(meters);
-        Gauge.builder("tallygate.pool.waiting", stores, MySqlStores::waitingForConnections)
+        Gauge.builder("tallygate.pool.waiting", stores.connections(), Connections::waitingForConnections)
                 .description("Threads that wait for a pooled database connection.")
                 .register(meters);
         Gauge.builder("tallygate.build.info", () -> 1)

@@ -11,7 +11,7 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.RouteConfig;
 import tallygate.gateway.bootstrap.factory.ConfiguredBookingContext;
 import tallygate.gateway.bootstrap.factory.SelectionFactory;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.payment.delivery.DeliveryPreparer;
 import tallygate.gateway.payment.delivery.PreparingHandler;
 import tallygate.gateway.payment.delivery.ProviderAmounts;
@@ -31,16 +31,16 @@ final class PaymentModule {
             List<WorkRoute> routes,
             GatewayConfig config,
             ConfiguredBookingContext context,
-            MySqlStores stores,
+            Database database,
             Supplier<TaskId> newIds,
             RuntimeContext runtime) {
         var preparer = new DeliveryPreparer(
-                stores.payments(context, newIds),
-                stores.admin(),
+                database.payments(context, newIds),
+                database.admin(),
                 new ProviderAmounts(context.providers(), new ProviderClient(runtime.queryTools(), runtime.alerts())),
-                stores.discrepancies(),
+                database.discrepancies(),
                 runtime.alerts());
-        PaymentSelection selection = SelectionFactory.selection(() -> config, stores);
+        PaymentSelection selection = SelectionFactory.selection(() -> config, database);
         return routes.stream()
                 .map(route -> {
                     RouteConfig settings =

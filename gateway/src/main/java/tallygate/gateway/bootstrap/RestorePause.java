@@ -10,7 +10,7 @@ import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.audit.Actor;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
@@ -28,16 +28,16 @@ final class RestorePause {
     private static final Actor GATEWAY = new Actor("tallygate", "gateway");
     private static final String SUBJECT = "database";
 
-    private final MySqlStores stores;
+    private final Database database;
     private final Alerts alerts;
     private final JobScheduler jobs;
     private final LastSeen lastSeen;
     private volatile boolean isOn;
     private volatile boolean isOpen;
 
-    RestorePause(MySqlStores stores, RuntimeContext runtime, Path dataDir) {
-        this.lastSeen = new LastSeen(stores.restoreEvidence(), dataDir);
-        this.stores = stores;
+    RestorePause(Database database, RuntimeContext runtime, Path dataDir) {
+        this.lastSeen = new LastSeen(database.restoreEvidence(), dataDir);
+        this.database = database;
         this.alerts = runtime.alerts();
         this.jobs = runtime.newScheduler();
     }
@@ -50,13 +50,13 @@ final class RestorePause {
     void open(Collection<String> routes, Runnable onEnd) {
         if (lastSeen.hasDatabaseGoneBack()) {
             log.error("the database lacks rows that this node has seen in it, so it was restored; starting paused");
-            stores.restoreEvidence().endSessions();
-            stores.lanes().pause(LaneStore.RESTORE, GATEWAY, RestoredLanes.WHY);
+            database.restoreEvidence().endSessions();
+            database.lanes().pause(LaneStore.RESTORE, GATEWAY, RestoredLanes.WHY);
         }
         isOn = lasts();
         if (isOn) {
             pause(routes);
-            stores.recordDowntime();
+            database.recordDowntime();
         }
         if (!isOpen) {
             isOpen = true;
@@ -70,15 +70,15 @@ final class RestorePause {
     /** The script knew only the routes of its own configuration. */
     void pause(Collection<String> routes) {
         if (isOn && lasts()) {
-            routes.forEach(route -> stores.lanes().pause(route, GATEWAY, RestoredLanes.WHY));
+            routes.forEach(route -> database.lanes().pause(route, GATEWAY, RestoredLanes.WHY));
         }
     }
 
     private boolean lasts() {
-        if (stores.hasResumedSinceRestore()) {
-            stores.lanes().resume(LaneStore.RESTORE, GATEWAY, "an operator has resumed a route");
+        if (database.hasResumedSinceRestore()) {
+            database.lanes().resume(LaneStore.RESTORE, GATEWAY, "an operator has resumed a route");
         }
-        return stores.lanes().lanes().stream()
+        return database.lanes().lanes().stream()
                 .anyMatch(lane ->
                         lane.route().equals(LaneStore.RESTORE) && lane.pause().isPresent());
     }

@@ -25,7 +25,7 @@ import tallygate.config.SagaHandlerConfig;
 import tallygate.gateway.bootstrap.factory.ParticipantFactory;
 import tallygate.gateway.bootstrap.factory.SagaDefinitionFactory;
 import tallygate.gateway.bootstrap.factory.SagaFeeds;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.provider.AskableAccounts;
 import tallygate.gateway.response.ResponseForms;
@@ -56,7 +56,7 @@ public final class SagaModule {
 
     private static final Duration UNDONE_INTERVAL = Duration.ofSeconds(5);
 
-    private final MySqlStores stores;
+    private final Database database;
     private final RuntimeContext runtime;
     private final BookingContext booking;
     private final Function<String, AskableAccounts> askable;
@@ -79,7 +79,7 @@ public final class SagaModule {
      * @param isRestored while it holds, no saga runs and no result is read
      */
     public SagaModule(
-            MySqlStores stores,
+            Database database,
             RuntimeContext runtime,
             BookingContext booking,
             Function<String, AskableAccounts> askable,
@@ -89,11 +89,11 @@ public final class SagaModule {
         this.isRestored = isRestored;
         this.askable = askable;
         this.isCatchingUp = isCatchingUp;
-        this.stores = stores;
+        this.database = database;
         this.booking = booking;
         this.runtime = runtime;
         this.jobs = runtime.newScheduler();
-        var tokens = new ResultTokens(stores::resultKey);
+        var tokens = new ResultTokens(database::resultKey);
         GatewayGauges.register(tokens, "step", runtime.meters());
         this.participants = new ParticipantFactory(runtime, new AmqpParticipant.Answers(new Results(), tokens), forms);
     }
@@ -116,10 +116,10 @@ public final class SagaModule {
     public void open(GatewayConfig config, long incarnation) {
 
         this.config = config;
-        var timeouts = new MeasuredTimeouts(stores.timeoutChanges(), runtime.alerts());
+        var timeouts = new MeasuredTimeouts(database.timeoutChanges(), runtime.alerts());
         SagaMaintenance currentMaintenance = new SagaMaintenance(
-                stores.sagaAdmin(),
-                stores.sagaMonitor(),
+                database.sagaAdmin(),
+                database.sagaMonitor(),
                 incarnation,
                 () -> Objects.requireNonNull(worker).catalog().known(),
                 timeouts,
@@ -127,7 +127,7 @@ public final class SagaModule {
                 runtime.clock(),
                 config.sagas().reportAt());
         SagaWorker started = new SagaWorker(
-                stores.sagas(),
+                database.sagas(),
                 currentMaintenance::raise,
                 new SagaMetrics(runtime.meters()),
                 runtime.nanos(),
@@ -197,11 +197,11 @@ public final class SagaModule {
         if (current == null) {
             throw new StoreException(StoreException.Kind.UNAVAILABLE, Sentence.of("outcome.saga-worker"));
         }
-        return new SagaStarter(current, stores.arrivals()).begin(type, key, bizId, payload, isStale);
+        return new SagaStarter(current, database.arrivals()).begin(type, key, bizId, payload, isStale);
     }
 
     private SagaPaymentStore payments() {
-        return stores.sagaPayments(booking, askable, isCatchingUp);
+        return database.sagaPayments(booking, askable, isCatchingUp);
     }
 
     private PaymentFeed feed(String saga) {
@@ -228,7 +228,7 @@ public final class SagaModule {
     }
 
     private SagaCatalog catalog(GatewayConfig config) {
-        SagaDefinitionStore definitionStore = stores.definitions();
+        SagaDefinitionStore definitionStore = database.definitions();
         for (SagaConfig saga : config.sagas().definitions().values()) {
             if (!definitionStore.save(SagaDefinitionFactory.of(saga))) {
                 log.error(

@@ -2,14 +2,15 @@ package tallygate.gateway.database;
 
 import tallygate.gateway.database.TestDatabases.TestDatabase;
 
-/** All stores on a real database, with the checks of its settings and query plans. */
+/** Adds the stores of all modules, as a node creates them. */
 public final class GatewayStoreRig extends LedgerStoreRig {
+    private final Database stores = new Database(connections());
+
     public GatewayStoreRig(TestDatabase database) {
-        super(database, database.open(MySqlStores::new));
+        super(database);
     }
 
-    @Override
-    public MySqlStores stores() {
-        return (MySqlStores) super.stores();
+    public Database stores() {
+        return stores;
     }
 }

@@ -33,7 +33,7 @@ class PayloadCompressionTest {
         List<String> findings = findings();
         try {
             rig.execute(AS_IN_0_4_0);
-            assertThat(rig.stores().migrate()).isZero();
+            assertThat(rig.stores().connections().migrate()).isZero();
             assertThat(findings()).isEqualTo(findings);
             assertThat(compressionsOfInsert("few", 3)).isEqualTo(3);
             assertThat(compressionsOfInsert("many", 32)).isEqualTo(32);

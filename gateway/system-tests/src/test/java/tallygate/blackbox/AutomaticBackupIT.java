@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.deploy.Deployment;
 import tallygate.gateway.database.AgedInstallation;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 
 /** The rounds of Compose's service {@code backup}, on a real server. {@code .ci/docker} runs it in its container. */
 @Tag("slow")
@@ -29,8 +29,8 @@ class AutomaticBackupIT {
     @BeforeEach
     void install(@TempDir Path folder) throws Exception {
         server = new BackedUpServer(BackedUpServer.Kind.MARIADB, folder);
-        try (MySqlStores stores = server.database().open(MySqlStores::new)) {
-            stores.migrate();
+        try (Database stores = new Database(server.database().open())) {
+            stores.connections().migrate();
         }
         Files.writeString(
                 folder.resolve("tallygate.yaml"),

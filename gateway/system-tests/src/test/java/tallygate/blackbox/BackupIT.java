@@ -25,7 +25,7 @@ import tallygate.deploy.Deployment;
 import tallygate.deploy.Deployment.Said;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.database.AgedInstallation;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.database.TestDatabases.TestDatabase;
 import tallygate.imitation.StripeCallback;
 import tallygate.imitation.StripeCheckout;
@@ -167,8 +167,8 @@ class BackupIT {
                             + " shop.async_task SET stock = stock - 1; END");
             assertSucceeds(server.backUp());
             execute(database, "UPDATE stock SET n = n - 1", "FLUSH BINARY LOGS");
-            try (MySqlStores stores = database.open(MySqlStores::new)) {
-                stores.migrate();
+            try (Database stores = new Database(database.open())) {
+                stores.connections().migrate();
             }
             execute(
                     database,

@@ -202,7 +202,6 @@ class ArchitectureTest {
     private static final DescribedPredicate<JavaClass> SQL_PACKAGES = resideInAnyPackage(
             "..store",
             "..sql",
-            "..wiring",
             "tallygate.gateway.approval",
             "tallygate.gateway.core",
             "tallygate.gateway.database..",

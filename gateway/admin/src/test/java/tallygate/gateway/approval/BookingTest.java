@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -17,9 +18,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.Sentence;
-import tallygate.gateway.admin.store.AdminStores;
 import tallygate.gateway.audit.Actor;
-import tallygate.gateway.database.AdminStoreRig;
+import tallygate.gateway.core.Connections;
+import tallygate.gateway.database.LedgerStoreRig;
+import tallygate.gateway.database.TestApprovals;
 import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.encryption.WrappingKeys;
 import tallygate.gateway.operations.AdjustmentTasks;
@@ -32,6 +34,7 @@ import tallygate.gateway.operations.OperatorAction.VoidEvent;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.payment.store.BookingRig;
+import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.stepped.SteppedClock;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.TaskId;
@@ -41,16 +44,15 @@ import tallygate.gateway.task.routing.EventSelector;
 
 /** How operators' adjustments and corrections are booked. The ledger's test of this name has the other cases. */
 @Tag("mysql")
-class BookingTest extends BookingRig<AdminStoreRig> {
+class BookingTest extends BookingRig<LedgerStoreRig> {
 
     BookingTest() {
-        super(new AdminStoreRig(TestDatabases.embedded()));
+        super(new LedgerStoreRig(TestDatabases.embedded()));
     }
 
     private void adjust(String order) {
         var endpoint = new AdjustmentTasks.Target("shop", "stripe", EventRouting.to("orders", false, false), false);
-        rig.stores()
-                .approvals(false, new AdjustmentTasks(_ -> Optional.of(endpoint), rig.ids()::next))
+        TestApprovals.off(rig.connections(), new AdjustmentTasks(_ -> Optional.of(endpoint), rig.ids()::next))
                 .request(
                         new OperatorAction.Adjust(
                                 "shop", order, EffectKind.PAID, 100, "EUR", Instant.now(), "", "", false),
@@ -84,16 +86,17 @@ class BookingTest extends BookingRig<AdminStoreRig> {
         TaskId paid = book(event("paid", "paid:pay_1", 100).order("A"));
         TestDatabases.TestDatabase database = rig.database();
         try (var clock = new SteppedClock(Instant.now());
-                AdminStores stopped =
-                        new AdminStores(clock.drive(database.settings()), WrappingKeys.NONE, clock::nanos)) {
-            ApprovalStore approvals = stopped.approvals(false);
+                Connections stopped =
+                        new Connections(clock.drive(database.settings()), WrappingKeys.NONE, clock::nanos)) {
+            ApprovalStore approvals = TestApprovals.off(stopped);
             for (int i = 0; i < 3; i++) {
                 long request = approvals.request(new AssignOrder(paid, "B"), OPERATOR, "wrong order");
                 assertThat(approvals.find(request).orElseThrow().state()).isEqualTo(Approval.State.DONE);
             }
-            stopped.payments(BookingContext.NONE, rig.ids()::next).book(List.of(paid));
+            LedgerStoreRig.payments(stopped, new AtomicBoolean(), BookingContext.NONE, rig.ids()::next)
+                    .book(List.of(paid));
         }
-        assertThat(rig.stores().ledger().ofOrder("B"))
+        assertThat(new LedgerStore(rig.connections().pool()).ofOrder("B"))
                 .extracting(row -> row.amount().minor())
                 .containsExactly(100L);
     }
@@ -102,7 +105,7 @@ class BookingTest extends BookingRig<AdminStoreRig> {
     void aCorrectionNamesTheMoneyAndIsOutdatedByALaterOne() {
         TaskId paid = book(event("paid", "paid:pay_1", 7315).order("A"));
         TaskId refund = book(event("refund", "refunded:1", 15));
-        ApprovalStore approvals = rig.stores().approvals();
+        ApprovalStore approvals = TestApprovals.required(rig.connections());
         var approver = new Actor("approver", "test");
         long toB = approvals.request(new AssignOrder(paid, "B"), OPERATOR, "first guess");
         long voiding = approvals.request(new VoidEvent(paid), OPERATOR, "forged");
@@ -128,15 +131,15 @@ class BookingTest extends BookingRig<AdminStoreRig> {
         TaskId refund = book(event("refund", "refunded:1", 10));
         deliverAll();
 
-        rig.stores().approvals(false).request(new AssignOrder(refund, "B"), OPERATOR, "wrong order");
+        TestApprovals.off(rig.connections()).request(new AssignOrder(refund, "B"), OPERATOR, "wrong order");
         bookDue();
         assertThat(deliverAll()).containsExactlyInAnyOrder("-100 on A", "10 on A", "100 on B", "-10 on B");
 
-        rig.stores().approvals(false).request(new VoidEvent(paid), OPERATOR, "forged");
+        TestApprovals.off(rig.connections()).request(new VoidEvent(paid), OPERATOR, "forged");
         bookDue();
         assertThat(deliverAll()).as("its undelivered sibling goes with it").containsExactly("-100 on B");
         assertThat(discrepancies("unbooked-event")).isZero();
-        assertThatThrownBy(() -> rig.stores().approvals(false).request(new VoidEvent(paid), OPERATOR, "again"))
+        assertThatThrownBy(() -> TestApprovals.off(rig.connections()).request(new VoidEvent(paid), OPERATOR, "again"))
                 .hasMessageContaining("already voided");
     }
 
@@ -145,11 +148,11 @@ class BookingTest extends BookingRig<AdminStoreRig> {
         TaskId forged = book(event("forged", "paid:pay_1", 900).order("A"));
         TaskId genuine = book(event("genuine", "paid:pay_1", 100).order("A").second(1));
         deliverAll();
-        rig.stores().approvals(false).request(new VoidEvent(forged), OPERATOR, "forged");
+        TestApprovals.off(rig.connections()).request(new VoidEvent(forged), OPERATOR, "forged");
         bookDue();
         assertThat(deliverAll()).containsExactlyInAnyOrder("-900 on A", "100 on A");
 
-        rig.stores().approvals(false).request(new VoidEvent(genuine), OPERATOR, "forged too");
+        TestApprovals.off(rig.connections()).request(new VoidEvent(genuine), OPERATOR, "forged too");
         bookDue();
         book(event("late", "paid:pay_1", 100).order("A").second(2));
         assertThat(deliverAll()).containsExactly("-100 on A");
@@ -160,7 +163,7 @@ class BookingTest extends BookingRig<AdminStoreRig> {
     void voidingAnEventWithoutSiblingsOpensNoDiscrepancy() {
         TaskId paid = book(event("paid", "paid:pay_1", 100).order("A"));
 
-        rig.stores().approvals(false).request(new VoidEvent(paid), OPERATOR, "forged");
+        TestApprovals.off(rig.connections()).request(new VoidEvent(paid), OPERATOR, "forged");
         bookDue();
 
         assertThat(deliverAll()).isEmpty();
@@ -189,15 +192,14 @@ class BookingTest extends BookingRig<AdminStoreRig> {
         assertThat(held)
                 .extracting(task -> rig.row(task.id()).status())
                 .containsExactly(TaskStatus.PENDING, TaskStatus.COMPENSATED, TaskStatus.COMPENSATED);
-        assertThat(rig.stores().ledger().ofOrder("A")).isEmpty();
+        assertThat(new LedgerStore(rig.connections().pool()).ofOrder("A")).isEmpty();
 
-        rig.stores()
-                .approvals(false)
+        TestApprovals.off(rig.connections())
                 .request(new ReleaseTasks(List.of(rig.row(held.getFirst().id()))), OPERATOR, "confirmed");
         bookDue();
 
         assertThat(deliverAll()).isEmpty();
-        assertThat(rig.stores().ledger().ofOrder("A"))
+        assertThat(new LedgerStore(rig.connections().pool()).ofOrder("A"))
                 .extracting(LedgerRow::delivery)
                 .containsExactly(LedgerRow.Delivery.IGNORED);
     }
@@ -208,7 +210,7 @@ class BookingTest extends BookingRig<AdminStoreRig> {
         book(event("second", "paid:pay_1", 100).order("B").second(1));
         assertThat(discrepancies("order-conflict")).isOne();
 
-        rig.stores().approvals(false).request(new AssignOrder(first, "A"), OPERATOR, "checked");
+        TestApprovals.off(rig.connections()).request(new AssignOrder(first, "A"), OPERATOR, "checked");
         bookDue();
         assertThat(discrepancies("order-conflict")).isZero();
         assertThat(deliverAll()).containsExactly("100 on A");

@@ -1,9 +1,9 @@
 package tallygate.gateway.database;
 
-import tallygate.gateway.admin.store.AdminStores;
+import tallygate.gateway.admin.store.ContentColumns;
 
 class AdminStatementsTest extends StatementsContract {
     AdminStatementsTest() {
-        super(AdminStores.class);
+        super(ContentColumns.class);
     }
 }

@@ -13,10 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tallygate.gateway.admin.store.AdminStores;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.core.Connections;
 import tallygate.gateway.encryption.WrappingKeys;
 import tallygate.gateway.jdbc.DatabaseSettings;
+import tallygate.gateway.ledger.store.LedgerHooks;
+import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.OperatorAction.ResendTask;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.Samples;
@@ -25,6 +27,7 @@ import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.admin.ChangeResult;
 import tallygate.gateway.task.admin.StateChange;
+import tallygate.gateway.task.store.MySqlAdminStore;
 
 /** An action is rolled back if its audit entry cannot be written. */
 class AuditRightsTest {
@@ -61,22 +64,35 @@ class AuditRightsTest {
     void rollsBackIfAuditEntryCannotBeWritten() throws SQLException {
         TaskIds ids = new TaskIds(1, 0, Clock.systemUTC());
         TaskId task = ids.next();
-        try (AdminStores stores = database.open(AdminStores::new);
-                AdminStores userWithoutAuditPrivilege =
-                        new AdminStores(userWithoutAuditPrivilege(), WrappingKeys.NONE, System::nanoTime)) {
-            stores.shopIntake(ids::next)
+        try (Connections connections = database.open();
+                Connections userWithoutAuditPrivilege =
+                        new Connections(userWithoutAuditPrivilege(), WrappingKeys.NONE, System::nanoTime)) {
+            connections
+                    .shopIntake(ids::next)
                     .insert(List.of(Samples.due(task, "evt-audit").task()), 0, Duration.ofSeconds(30));
             StateChange cancel = new StateChange(task, TaskStatus.PENDING, TaskStatus.COMPENSATED, LIN, "a test");
-            assertThatThrownBy(() -> userWithoutAuditPrivilege.admin().change(cancel))
+            assertThatThrownBy(() -> new MySqlAdminStore(
+                                    userWithoutAuditPrivilege.pool(),
+                                    userWithoutAuditPrivilege.cipher(),
+                                    LedgerHooks::releaseNeedsApproval)
+                            .change(cancel))
                     .isInstanceOf(StoreException.class);
-            assertThatThrownBy(() -> userWithoutAuditPrivilege.operations().readPayload(task, LIN, "raw"))
+            assertThatThrownBy(() -> new OperationsStore(
+                                    userWithoutAuditPrivilege.pool(), userWithoutAuditPrivilege.cipher())
+                            .readPayload(task, LIN, "raw"))
                     .isInstanceOf(StoreException.class);
-            assertThatThrownBy(() ->
-                            userWithoutAuditPrivilege.approvals().request(new ResendTask(task, "2.1.0"), LIN, "a test"))
+            assertThatThrownBy(() -> TestApprovals.required(userWithoutAuditPrivilege)
+                            .request(new ResendTask(task, "2.1.0"), LIN, "a test"))
                     .isInstanceOf(StoreException.class);
-            assertThat(stores.admin().find(task).orElseThrow().status()).isEqualTo(TaskStatus.PENDING);
-            assertThat(stores.approvals().list(10)).isEmpty();
-            assertThat(stores.admin().change(cancel)).isInstanceOf(ChangeResult.Made.class);
+            assertThat(new MySqlAdminStore(connections.pool(), connections.cipher(), LedgerHooks::releaseNeedsApproval)
+                            .find(task)
+                            .orElseThrow()
+                            .status())
+                    .isEqualTo(TaskStatus.PENDING);
+            assertThat(TestApprovals.required(connections).list(10)).isEmpty();
+            assertThat(new MySqlAdminStore(connections.pool(), connections.cipher(), LedgerHooks::releaseNeedsApproval)
+                            .change(cancel))
+                    .isInstanceOf(ChangeResult.Made.class);
         }
     }
 }

@@ -20,9 +20,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import tallygate.gateway.admin.store.AdminStores;
+import tallygate.gateway.admin.store.ContentColumns;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.core.Connections;
 import tallygate.gateway.encryption.WrappingKeys;
+import tallygate.gateway.ledger.store.LedgerHooks;
 import tallygate.gateway.operations.ApprovalStore.Outcome;
 import tallygate.gateway.operations.OperatorAction.ErasePayload;
 import tallygate.gateway.operations.OperatorAction.ReencryptPayloads;
@@ -34,6 +36,7 @@ import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.intake.Insertion;
+import tallygate.gateway.task.store.MySqlAdminStore;
 
 /** Erasure and re-encryption of tasks that came in one request. */
 @Tag("slow")
@@ -80,62 +83,70 @@ class BatchPayloadTest {
     @ParameterizedTest
     @MethodSource("layouts")
     void erasureRemovesTheEventFromEveryTaskOfItsBatch(Layout layout, boolean isEncrypted) throws SQLException {
-        try (AdminStores stores = isEncrypted ? open("old") : open()) {
-            List<TaskId> tasks = deliver(stores, layout, "a");
-            List<TaskId> otherBatch = deliver(stores, layout, "b");
+        try (Connections connections = isEncrypted ? open("old") : open()) {
+            List<TaskId> tasks = deliver(connections, layout, "a");
+            List<TaskId> otherBatch = deliver(connections, layout, "b");
             RootSql.execute(DATABASE, "UPDATE async_task SET status = 2");
 
-            long approval =
-                    stores.approvals().request(new ErasePayload(tasks.getFirst()), REQUESTER, "customer request");
+            long approval = TestApprovals.required(connections)
+                    .request(new ErasePayload(tasks.getFirst()), REQUESTER, "customer request");
             assertThat(RootSql.query(DATABASE, "SELECT effect FROM approval WHERE id = " + approval))
                     .singleElement()
                     .asString()
                     .contains("same request (2)");
-            assertThat(approve(stores, approval)).isEqualTo(Outcome.DONE);
-            assertThat(deliver(stores, layout, "a")).as("a redelivery").isEqualTo(tasks);
+            assertThat(approve(connections, approval)).isEqualTo(Outcome.DONE);
+            assertThat(deliver(connections, layout, "a")).as("a redelivery").isEqualTo(tasks);
 
-            assertThat(stores.admin().content(tasks.getFirst())).isEmpty();
+            assertThat(new MySqlAdminStore(connections.pool(), connections.cipher(), LedgerHooks::releaseNeedsApproval)
+                            .content(tasks.getFirst()))
+                    .isEmpty();
             for (int i = 1; i < tasks.size(); i++) {
                 if (layout.hasOwnEvents) {
-                    assertPayload(stores, tasks.get(i), EVENTS.get(i), EVENTS.get(i));
+                    assertPayload(connections, tasks.get(i), EVENTS.get(i), EVENTS.get(i));
                 } else {
-                    assertThat(stores.admin().content(tasks.get(i))).isEmpty();
+                    assertThat(new MySqlAdminStore(
+                                            connections.pool(), connections.cipher(), LedgerHooks::releaseNeedsApproval)
+                                    .content(tasks.get(i)))
+                            .isEmpty();
                 }
             }
             assertThat(RootSql.query(DATABASE, "SELECT 1 FROM batch_request")).hasSize(layout.isShared ? 1 : 0);
-            assertIntact(stores, layout, otherBatch);
+            assertIntact(connections, layout, otherBatch);
         }
     }
 
     @ParameterizedTest
     @EnumSource(names = {"COPIED_EVENTS", "SHARED_EVENTS"})
     void secondErasureKeepsTheRemainingEvent(Layout layout) throws SQLException {
-        try (AdminStores stores = open("old")) {
-            List<TaskId> tasks = deliver(stores, layout, "a");
+        try (Connections connections = open("old")) {
+            List<TaskId> tasks = deliver(connections, layout, "a");
             RootSql.execute(DATABASE, "UPDATE async_task SET status = 2");
 
-            stores.approvals(false).request(new ErasePayload(tasks.get(0)), REQUESTER, "customer request");
-            stores.approvals(false).request(new ErasePayload(tasks.get(1)), REQUESTER, "customer request");
+            TestApprovals.off(connections).request(new ErasePayload(tasks.get(0)), REQUESTER, "customer request");
+            TestApprovals.off(connections).request(new ErasePayload(tasks.get(1)), REQUESTER, "customer request");
 
-            assertThat(stores.admin().content(tasks.get(1))).isEmpty();
-            assertPayload(stores, tasks.get(2), EVENTS.get(2), EVENTS.get(2));
+            assertThat(new MySqlAdminStore(connections.pool(), connections.cipher(), LedgerHooks::releaseNeedsApproval)
+                            .content(tasks.get(1)))
+                    .isEmpty();
+            assertPayload(connections, tasks.get(2), EVENTS.get(2), EVENTS.get(2));
         }
     }
 
     @ParameterizedTest
     @EnumSource
     void unfinishedTaskPreventsErasureOfItsBatch(Layout layout) throws SQLException {
-        try (AdminStores stores = open()) {
-            List<TaskId> tasks = deliver(stores, layout, "a");
+        try (Connections connections = open()) {
+            List<TaskId> tasks = deliver(connections, layout, "a");
             RootSql.execute(DATABASE, "UPDATE async_task SET status = 2");
-            long earlier =
-                    stores.approvals().request(new ErasePayload(tasks.getFirst()), REQUESTER, "customer request");
+            long earlier = TestApprovals.required(connections)
+                    .request(new ErasePayload(tasks.getFirst()), REQUESTER, "customer request");
             RootSql.execute(DATABASE, "UPDATE async_task SET status = 0 WHERE id = " + tasks.getLast());
 
-            assertThat(approve(stores, earlier)).isNotEqualTo(Outcome.DONE);
-            assertThatThrownBy(() -> stores.approvals().request(new ErasePayload(tasks.getFirst()), REQUESTER, "again"))
+            assertThat(approve(connections, earlier)).isNotEqualTo(Outcome.DONE);
+            assertThatThrownBy(() -> TestApprovals.required(connections)
+                            .request(new ErasePayload(tasks.getFirst()), REQUESTER, "again"))
                     .hasMessageContaining("unfinished task " + tasks.getLast());
-            assertIntact(stores, layout, tasks);
+            assertIntact(connections, layout, tasks);
         }
     }
 
@@ -143,35 +154,38 @@ class BatchPayloadTest {
     @MethodSource("layouts")
     void reencryptionKeepsTheBatchReadableAndRetiresTheOldKey(Layout layout, boolean wasEncrypted) throws SQLException {
         List<TaskId> tasks;
-        try (AdminStores stores = wasEncrypted ? open("old") : open()) {
-            tasks = deliver(stores, layout, "a");
+        try (Connections connections = wasEncrypted ? open("old") : open()) {
+            tasks = deliver(connections, layout, "a");
         }
-        try (AdminStores stores = open("new", "old")) {
-            stores.approvals(false).request(new ReencryptPayloads(), REQUESTER, "rotation");
-            while (stores.vault().step(2)) {
-                assertIntact(stores, layout, tasks);
+        try (Connections connections = open("new", "old")) {
+            TestApprovals.off(connections).request(new ReencryptPayloads(), REQUESTER, "rotation");
+            while (ContentColumns.vault(connections.pool(), connections.cipher())
+                    .step(2)) {
+                assertIntact(connections, layout, tasks);
             }
         }
 
         assertThat(RootSql.query(
                         DATABASE, "SELECT payload_key FROM async_task UNION SELECT payload_key FROM batch_request"))
                 .isEqualTo(RootSql.query(DATABASE, "SELECT id FROM payload_key WHERE wrapped_by = 'new'"));
-        try (AdminStores stores = open("new")) {
-            assertIntact(stores, layout, tasks);
+        try (Connections connections = open("new")) {
+            assertIntact(connections, layout, tasks);
         }
     }
 
-    private static AdminStores open(String... keyNames) {
+    private static Connections open(String... keyNames) {
         Map<String, SecretKey> keys = new LinkedHashMap<>();
         for (String name : keyNames) {
             keys.put(name, WrappingKeys.key(Arrays.copyOf(name.getBytes(StandardCharsets.UTF_8), 32)));
         }
-        AdminStores stores = new AdminStores(DATABASE.settings(), new WrappingKeys(keys), System::nanoTime);
-        assertThat(stores.vault().prepare()).isEmpty();
-        return stores;
+        Connections connections = new Connections(DATABASE.settings(), new WrappingKeys(keys), System::nanoTime);
+        assertThat(ContentColumns.vault(connections.pool(), connections.cipher())
+                        .prepare())
+                .isEmpty();
+        return connections;
     }
 
-    private List<TaskId> deliver(AdminStores stores, Layout layout, String batch) {
+    private List<TaskId> deliver(Connections connections, Layout layout, String batch) {
         int flags = PaymentFlag.SHARED_REQUEST.when(layout.isShared)
                 | PaymentFlag.SHARED_CONTENT.when(layout == Layout.SHARED_BODY);
         var payment = new PaymentInfo(flags, List.of(), "", 0, batch.repeat(64), List.of(), PaymentInfo.Ledger.NONE);
@@ -190,23 +204,26 @@ class BatchPayloadTest {
                     task.start(),
                     payment));
         }
-        return stores.shopIntake(ids::next).insert(tasks, 0, Duration.ofSeconds(30)).stream()
+        return connections.shopIntake(ids::next).insert(tasks, 0, Duration.ofSeconds(30)).stream()
                 .map(Insertion::task)
                 .toList();
     }
 
-    private static Outcome approve(AdminStores stores, long approval) {
-        return stores.approvals().decide(approval, true, APPROVER, "");
+    private static Outcome approve(Connections connections, long approval) {
+        return TestApprovals.required(connections).decide(approval, true, APPROVER, "");
     }
 
-    private static void assertIntact(AdminStores stores, Layout layout, List<TaskId> tasks) {
+    private static void assertIntact(Connections connections, Layout layout, List<TaskId> tasks) {
         for (int i = 0; i < tasks.size(); i++) {
-            assertPayload(stores, tasks.get(i), BODY, layout.content(i));
+            assertPayload(connections, tasks.get(i), BODY, layout.content(i));
         }
     }
 
-    private static void assertPayload(AdminStores stores, TaskId task, String body, String content) {
-        TaskContent stored = stores.admin().content(task).orElseThrow();
+    private static void assertPayload(Connections connections, TaskId task, String body, String content) {
+        TaskContent stored = new MySqlAdminStore(
+                        connections.pool(), connections.cipher(), LedgerHooks::releaseNeedsApproval)
+                .content(task)
+                .orElseThrow();
         assertThat(stored.request().body()).asString(StandardCharsets.UTF_8).isEqualTo(body);
         assertThat(stored.content()).asString(StandardCharsets.UTF_8).isEqualTo(content);
     }

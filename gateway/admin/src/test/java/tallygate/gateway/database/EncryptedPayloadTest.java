@@ -22,10 +22,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import tallygate.gateway.admin.store.AdminStores;
+import tallygate.gateway.admin.store.ContentColumns;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.core.Connections;
 import tallygate.gateway.encryption.WrappingKeys;
+import tallygate.gateway.ledger.store.LedgerHooks;
 import tallygate.gateway.operations.ApprovalStore.Outcome;
+import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.OperatorAction.ReencryptPayloads;
 import tallygate.gateway.operations.OperatorAction.RewrapKeys;
 import tallygate.gateway.privacy.PayloadVault;
@@ -34,8 +37,10 @@ import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
+import tallygate.gateway.task.intake.MySqlRejectedStore;
 import tallygate.gateway.task.intake.RejectedStore;
 import tallygate.gateway.task.intake.Rejection;
+import tallygate.gateway.task.store.MySqlAdminStore;
 import tallygate.gateway.task.work.WorkStore;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
@@ -59,10 +64,12 @@ class EncryptedPayloadTest {
         return bytes;
     }
 
-    private AdminStores stores(Map<String, SecretKey> keys) {
-        AdminStores stores = new AdminStores(database.settings(), new WrappingKeys(keys), System::nanoTime);
-        assertThat(stores.vault().prepare()).isEmpty();
-        return stores;
+    private Connections connections(Map<String, SecretKey> keys) {
+        Connections connections = new Connections(database.settings(), new WrappingKeys(keys), System::nanoTime);
+        assertThat(ContentColumns.vault(connections.pool(), connections.cipher())
+                        .prepare())
+                .isEmpty();
+        return connections;
     }
 
     private static Map<String, SecretKey> oldAlone() {
@@ -110,28 +117,35 @@ class EncryptedPayloadTest {
         }
     }
 
-    private TaskId store(AdminStores stores, String eventId) {
+    private TaskId store(Connections connections, String eventId) {
         TaskId id = ids.next();
-        stores.shopIntake(ids::next)
+        connections
+                .shopIntake(ids::next)
                 .insert(List.of(Samples.due(id, eventId).withContent(CANARY).task()), 0, Duration.ofSeconds(30));
         return id;
     }
 
-    private static List<LeasedTask> claim(AdminStores stores) {
-        return stores.work().claim(WorkStore.Scan.DUE, Set.of("orders"), 10, 7, Duration.ofSeconds(30), true);
+    private static List<LeasedTask> claim(Connections connections) {
+        return LedgerStoreRig.work(connections)
+                .claim(WorkStore.Scan.DUE, Set.of("orders"), 10, 7, Duration.ofSeconds(30), true);
     }
 
-    private static String content(AdminStores stores, TaskId task) {
-        byte[] content = stores.admin().content(task).orElseThrow().content();
+    private static String content(Connections connections, TaskId task) {
+        byte[] content = new MySqlAdminStore(
+                        connections.pool(), connections.cipher(), LedgerHooks::releaseNeedsApproval)
+                .content(task)
+                .orElseThrow()
+                .content();
         return new String(content, StandardCharsets.UTF_8);
     }
 
     @Test
     void encryptsAllPayloadColumnsAndReadsThemBack() {
-        try (AdminStores stores = stores(oldAlone())) {
-            TaskId task = store(stores, "evt-1");
-            store(stores, "evt-1-other");
-            stores.shopIntake(ids::next)
+        try (Connections connections = connections(oldAlone())) {
+            TaskId task = store(connections, "evt-1");
+            store(connections, "evt-1-other");
+            connections
+                    .shopIntake(ids::next)
                     .insert(
                             List.of(Samples.due(ids.next(), "evt-1")
                                     .withContent(CANARY.replace("4711", "4712"))
@@ -140,7 +154,7 @@ class EncryptedPayloadTest {
                             Duration.ofSeconds(30));
             RawRequest refused =
                     Samples.due(task, "evt-9").withContent(CANARY).task().request();
-            stores.rejected()
+            new MySqlRejectedStore(connections.pool(), connections.cipher())
                     .record(
                             List.of(new Rejection(
                                     "shop-stripe",
@@ -157,17 +171,20 @@ class EncryptedPayloadTest {
                     "SELECT request FROM rejected_callback")) {
                 assertThat(cell(cell)).as(cell).isNotEmpty().doesNotContain("canary", "Stripe-Signature");
             }
-            assertThat(content(stores, task)).isEqualTo(CANARY);
-            assertThat(stores.rejected().list("", Long.MAX_VALUE, 5).getFirst().isIntact())
+            assertThat(content(connections, task)).isEqualTo(CANARY);
+            assertThat(new MySqlRejectedStore(connections.pool(), connections.cipher())
+                            .list("", Long.MAX_VALUE, 5)
+                            .getFirst()
+                            .isIntact())
                     .isTrue();
             long conflict = Long.parseLong(cell("SELECT id FROM callback_conflict"));
-            assertThat(stores.operations()
+            assertThat(new OperationsStore(connections.pool(), connections.cipher())
                             .readConflict(conflict, LIN)
                             .orElseThrow()
                             .content())
                     .asString(StandardCharsets.UTF_8)
                     .contains("canary-buyer-4712");
-            LeasedTask leased = claim(stores).getFirst();
+            LeasedTask leased = claim(connections).getFirst();
             assertThat(leased.content()).asString(StandardCharsets.UTF_8).isEqualTo(CANARY);
             assertThat(leased.request())
                     .usingRecursiveComparison()
@@ -180,38 +197,42 @@ class EncryptedPayloadTest {
 
     @Test
     void parksTaskWithSwappedCiphertext() {
-        try (AdminStores stores = stores(oldAlone())) {
-            TaskId mine = store(stores, "evt-1");
-            TaskId other = store(stores, "evt-2");
+        try (Connections connections = connections(oldAlone())) {
+            TaskId mine = store(connections, "evt-1");
+            TaskId other = store(connections, "evt-2");
             execute("UPDATE async_task a JOIN async_task b ON b.id = " + other.value()
                     + " SET a.payload = b.payload WHERE a.id = " + mine.value());
-            assertThatThrownBy(() -> stores.admin().content(mine))
+            assertThatThrownBy(() -> new MySqlAdminStore(
+                                    connections.pool(), connections.cipher(), LedgerHooks::releaseNeedsApproval)
+                            .content(mine))
                     .isInstanceOfSatisfying(
                             StoreException.class, e -> assertThat(e.kind()).isEqualTo(StoreException.Kind.REFUSED))
                     .hasMessageContaining("belongs to another row");
-            assertThat(claim(stores)).extracting(task -> task.lease().id()).containsExactly(other);
+            assertThat(claim(connections)).extracting(task -> task.lease().id()).containsExactly(other);
             assertThat(cell("SELECT CONCAT(status, ' ', retry_count, ' ', attempts, ' ', last_error) FROM async_task"
                             + " WHERE id = " + mine.value()))
                     .startsWith("0 0 0 payload encrypted with key 1 cannot be decrypted")
                     .endsWith("parked for 60 s");
-            assertThat(stores.vault().unreadable()).isPositive();
+            assertThat(ContentColumns.vault(connections.pool(), connections.cipher())
+                            .unreadable())
+                    .isPositive();
         }
     }
 
     @Test
     @Tag("T-33")
     void doesNotRunTaskWithTamperedAmountOrOrder() {
-        try (AdminStores stores = stores(oldAlone())) {
+        try (Connections connections = connections(oldAlone())) {
             for (String change :
                     List.of("amount_minor = 1", "amount_minor = NULL", "currency = 'USD'", "biz_id = 'x'")) {
                 execute("DELETE FROM async_task");
-                store(stores, "evt-1");
+                store(connections, "evt-1");
                 execute("UPDATE async_task SET " + change);
-                assertThat(claim(stores)).as(change).isEmpty();
+                assertThat(claim(connections)).as(change).isEmpty();
             }
             execute("DELETE FROM async_task");
-            store(stores, "evt-1");
-            assertThat(claim(stores)).hasSize(1);
+            store(connections, "evt-1");
+            assertThat(claim(connections)).hasSize(1);
         }
     }
 
@@ -219,36 +240,42 @@ class EncryptedPayloadTest {
     @Tag("T-36")
     void parksTasksUntilMissingKeyIsRestored() {
         TaskId task;
-        try (AdminStores stores = stores(oldAlone())) {
-            task = store(stores, "evt-1");
+        try (Connections connections = connections(oldAlone())) {
+            task = store(connections, "evt-1");
         }
-        try (AdminStores stores = stores(Map.of("k-new", NEW))) {
-            assertThat(claim(stores)).isEmpty();
+        try (Connections connections = connections(Map.of("k-new", NEW))) {
+            assertThat(claim(connections)).isEmpty();
             assertThat(cell("SELECT CONCAT(status, ' ', retry_count, ' ', last_error) FROM async_task"))
                     .startsWith("0 0 ")
                     .contains("its wrapping key \"k-old\" is not among privacy.keys");
-            assertThat(stores.vault().status().lost()).containsExactly("k-old");
+            assertThat(ContentColumns.vault(connections.pool(), connections.cipher())
+                            .status()
+                            .lost())
+                    .containsExactly("k-old");
         }
         execute("UPDATE async_task SET next_retry_time = '2020-01-01'");
-        try (AdminStores stores = stores(newFirst())) {
-            assertThat(claim(stores)).extracting(one -> one.lease().id()).containsExactly(task);
+        try (Connections connections = connections(newFirst())) {
+            assertThat(claim(connections)).extracting(one -> one.lease().id()).containsExactly(task);
         }
     }
 
     @Test
     @Tag("T-36")
     void wrongOrMissingKeyPreventsStartup() {
-        try (AdminStores stores = stores(oldAlone())) {
-            store(stores, "evt-1");
+        try (Connections connections = connections(oldAlone())) {
+            store(connections, "evt-1");
         }
-        try (AdminStores wrong =
-                        new AdminStores(database.settings(), new WrappingKeys(Map.of("k-old", NEW)), System::nanoTime);
-                AdminStores none = database.open(AdminStores::new)) {
-            assertThat(wrong.vault().prepare())
+        try (Connections wrong =
+                        new Connections(database.settings(), new WrappingKeys(Map.of("k-old", NEW)), System::nanoTime);
+                Connections none = database.open()) {
+            assertThat(ContentColumns.vault(wrong.pool(), wrong.cipher()).prepare())
                     .get()
                     .asString()
                     .contains("cannot be unwrapped with privacy.keys \"k-old\"");
-            assertThat(none.vault().prepare()).get().asString().contains("privacy.keys is empty");
+            assertThat(ContentColumns.vault(none.pool(), none.cipher()).prepare())
+                    .get()
+                    .asString()
+                    .contains("privacy.keys is empty");
             assertThatThrownBy(() -> store(wrong, "evt-2")).isInstanceOf(StoreException.class);
         }
     }
@@ -256,19 +283,21 @@ class EncryptedPayloadTest {
     @Test
     void rewrappingRetiresTheOldKey() {
         TaskId task;
-        try (AdminStores stores = stores(oldAlone())) {
-            task = store(stores, "evt-1");
+        try (Connections connections = connections(oldAlone())) {
+            task = store(connections, "evt-1");
         }
-        try (AdminStores stores = stores(newFirst())) {
-            long asked = stores.approvals().request(new RewrapKeys(), LIN, "rotation");
-            assertThat(stores.approvals().decide(asked, true, LIN, "")).isEqualTo(Outcome.SAME_PERSON);
+        try (Connections connections = connections(newFirst())) {
+            long asked = TestApprovals.required(connections).request(new RewrapKeys(), LIN, "rotation");
+            assertThat(TestApprovals.required(connections).decide(asked, true, LIN, ""))
+                    .isEqualTo(Outcome.SAME_PERSON);
             assertThat(cell("SELECT wrapped_by FROM payload_key ORDER BY id LIMIT 1"))
                     .as("nobody has agreed")
                     .isEqualTo("k-old");
-            assertThat(stores.approvals().decide(asked, true, MARTA, "")).isEqualTo(Outcome.DONE);
+            assertThat(TestApprovals.required(connections).decide(asked, true, MARTA, ""))
+                    .isEqualTo(Outcome.DONE);
         }
-        try (AdminStores stores = stores(Map.of("k-new", NEW))) {
-            assertThat(content(stores, task)).isEqualTo(CANARY);
+        try (Connections connections = connections(Map.of("k-new", NEW))) {
+            assertThat(content(connections, task)).isEqualTo(CANARY);
         }
         assertThat(cell("SELECT CONCAT(actor, ' ', before_state, ' ', after_state) FROM audit_log"
                         + " WHERE action = 'payload-key-rewrap'"))
@@ -277,31 +306,35 @@ class EncryptedPayloadTest {
 
     @Test
     void reencryptionCoversOldAndPlaintextRowsAndResumes() {
-        try (AdminStores stores = database.open(AdminStores::new)) {
+        try (Connections connections = database.open()) {
             for (int i = 0; i < 3; i++) {
-                store(stores, "clear-" + i);
+                store(connections, "clear-" + i);
             }
         }
-        try (AdminStores stores = stores(oldAlone())) {
-            store(stores, "old");
+        try (Connections connections = connections(oldAlone())) {
+            store(connections, "old");
         }
-        try (AdminStores stores = stores(newFirst())) {
-            long asked = stores.approvals().request(new ReencryptPayloads(), LIN, "rotation");
-            while (stores.vault().step(2)) {}
+        try (Connections connections = connections(newFirst())) {
+            long asked = TestApprovals.required(connections).request(new ReencryptPayloads(), LIN, "rotation");
+            while (ContentColumns.vault(connections.pool(), connections.cipher())
+                    .step(2)) {}
             assertThat(cell("SELECT GROUP_CONCAT(payload_key ORDER BY id) FROM async_task"))
                     .as("until someone agrees, only plain text is encrypted")
                     .isEqualTo("2,2,2,1");
-            assertThat(stores.approvals().decide(asked, true, MARTA, "")).isEqualTo(Outcome.DONE);
-            assertThat(stores.vault().step(2)).isTrue();
+            assertThat(TestApprovals.required(connections).decide(asked, true, MARTA, ""))
+                    .isEqualTo(Outcome.DONE);
+            assertThat(ContentColumns.vault(connections.pool(), connections.cipher())
+                            .step(2))
+                    .isTrue();
         }
-        try (AdminStores stores = stores(newFirst())) {
-            PayloadVault vault = stores.vault();
+        try (Connections connections = connections(newFirst())) {
+            PayloadVault vault = ContentColumns.vault(connections.pool(), connections.cipher());
             assertThat(vault.status().reencryption()).isPresent();
             while (vault.step(2)) {}
             assertThat(vault.status().reencryption()).isEmpty();
             assertThat(cell("SELECT GROUP_CONCAT(DISTINCT payload_key) FROM async_task"))
                     .isEqualTo("2");
-            assertThat(claim(stores))
+            assertThat(claim(connections))
                     .hasSize(4)
                     .allSatisfy(task -> assertThat(task.content())
                             .asString(StandardCharsets.UTF_8)

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tallygate.gateway.operations.RetentionStore;
 import tallygate.gateway.operations.RetentionStore.Pass;
 import tallygate.gateway.operations.RetentionStore.Step;
 import tallygate.gateway.task.TaskIds;
@@ -26,7 +27,7 @@ class RetentionCostTest {
     private static final int SUCCESS = 2;
     private static final int FAILED = 3;
 
-    private AdminStoreRig rig = new AdminStoreRig(TestDatabases.embedded());
+    private LedgerStoreRig rig = new LedgerStoreRig(TestDatabases.embedded());
 
     @AfterEach
     void close() {
@@ -50,7 +51,7 @@ class RetentionCostTest {
         var debian = TestDatabases.debian();
         assumeTrue(debian.isPresent(), "Debian's MariaDB is not installed");
         rig.close();
-        rig = new AdminStoreRig(debian.orElseThrow());
+        rig = new LedgerStoreRig(debian.orElseThrow());
 
         aPassReadsNoRecentRows(pass);
     }
@@ -65,7 +66,7 @@ class RetentionCostTest {
         assertThat(nextPass(pass, 90)).isEqualTo(HISTORY);
         add(pass, FEW, 100);
         rig.close();
-        rig = new AdminStoreRig(rig.database());
+        rig = new LedgerStoreRig(rig.database());
 
         assertCheap(pass, FEW);
     }
@@ -151,9 +152,10 @@ class RetentionCostTest {
     @Test
     void twoNodesShareAPass() {
         tasks(10, 200, SUCCESS);
-        try (var other = new AdminStoreRig(rig.database())) {
+        try (var other = new LedgerStoreRig(rig.database())) {
             assertThat(List.of(rig, other, rig, other))
-                    .map(node -> node.stores().retention().step(Pass.PAYLOADS, Duration.ofDays(90), 3, Duration.ZERO))
+                    .map(node -> new RetentionStore(node.connections().pool())
+                            .step(Pass.PAYLOADS, Duration.ofDays(90), 3, Duration.ZERO))
                     .containsExactly(
                             new Step.Done(3, 3), new Step.Done(3, 3), new Step.Done(3, 3), new Step.Done(1, 1));
         }
@@ -181,7 +183,7 @@ class RetentionCostTest {
     private int nextPass(Pass pass, int keptDays) {
         rig.execute("UPDATE retention_mark SET next_step_time = UTC_TIMESTAMP(3)");
         int changed = 0;
-        while (rig.stores().retention().step(pass, Duration.ofDays(keptDays), 100, Duration.ZERO)
+        while (new RetentionStore(rig.connections().pool()).step(pass, Duration.ofDays(keptDays), 100, Duration.ZERO)
                 instanceof Step.Done done) {
             changed += done.changed();
         }

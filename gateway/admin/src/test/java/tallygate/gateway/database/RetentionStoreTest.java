@@ -24,11 +24,11 @@ import tallygate.gateway.task.admin.StateChange;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("mysql-ci")
 class RetentionStoreTest {
-    private Optional<AdminStoreRig> opened = Optional.empty();
+    private Optional<LedgerStoreRig> opened = Optional.empty();
 
     @BeforeAll
     void open() {
-        opened = Optional.of(new AdminStoreRig(TestDatabases.embedded()));
+        opened = Optional.of(new LedgerStoreRig(TestDatabases.embedded()));
     }
 
     @BeforeEach
@@ -40,10 +40,10 @@ class RetentionStoreTest {
 
     @AfterAll
     void close() {
-        opened.ifPresent(AdminStoreRig::close);
+        opened.ifPresent(LedgerStoreRig::close);
     }
 
-    private AdminStoreRig rig() {
+    private LedgerStoreRig rig() {
         return opened.orElseThrow();
     }
 
@@ -61,7 +61,7 @@ class RetentionStoreTest {
     }
 
     private Step step(Pass pass, int days) {
-        RetentionStore store = rig().stores().retention();
+        RetentionStore store = new RetentionStore(rig().connections().pool());
         return store.step(pass, Duration.ofDays(days), 3, Duration.ZERO);
     }
 
@@ -146,7 +146,7 @@ class RetentionStoreTest {
         for (int i = 0; i < 5; i++) {
             task("t" + i, 2, 100 + i, 100);
         }
-        RetentionStore store = rig().stores().retention();
+        RetentionStore store = new RetentionStore(rig().connections().pool());
 
         assertThat(store.step(Pass.PAYLOADS, Duration.ofDays(90), 3, Duration.ofHours(1)))
                 .isEqualTo(new Step.Done(3, 3));

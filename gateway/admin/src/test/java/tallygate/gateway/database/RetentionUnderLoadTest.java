@@ -30,12 +30,12 @@ class RetentionUnderLoadTest {
 
     @Test
     void ingestContinuesDuringRetention() throws Exception {
-        try (AdminStoreRig rig = new AdminStoreRig(TestDatabases.embedded())) {
+        try (LedgerStoreRig rig = new LedgerStoreRig(TestDatabases.embedded())) {
             var rows = new RowFactory(rig);
             int lane = rows.lane("orders");
             rows.fill(OLD, 2, lane, Duration.ofDays(100), 0);
             var done = new CountDownLatch(1);
-            var emptying = new Emptying(rig.stores().retention(), done);
+            var emptying = new Emptying(new RetentionStore(rig.connections().pool()), done);
             Thread retention = Thread.ofPlatform().name("retention").start(emptying);
             insertUntil(rig, done);
             retention.join();
@@ -86,7 +86,7 @@ class RetentionUnderLoadTest {
         }
     }
 
-    private void insertUntil(AdminStoreRig rig, CountDownLatch done) throws InterruptedException {
+    private void insertUntil(LedgerStoreRig rig, CountDownLatch done) throws InterruptedException {
         do {
             List<NewTask> batch = new ArrayList<>();
             for (int row = 0; row < RATE / BATCHES_PER_SECOND; row++) {

@@ -16,15 +16,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Sentence;
 import tallygate.callback.saga.Reply;
-import tallygate.gateway.admin.store.AdminStores;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.core.Connections;
 import tallygate.gateway.database.TestDatabases.TestDatabase;
+import tallygate.gateway.discrepancy.store.MySqlDiscrepancyStore;
 import tallygate.gateway.reconcile.imports.FetchStore;
 import tallygate.gateway.reconcile.recovery.Inquiry;
 import tallygate.gateway.reconcile.recovery.InquiryStore;
+import tallygate.gateway.reconcile.recovery.MySqlInquiryStore;
 import tallygate.gateway.saga.SagaLogEntry;
 import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.gateway.saga.SagaStatus;
+import tallygate.gateway.saga.admin.MySqlSagaAdminStore;
+import tallygate.gateway.saga.monitor.SagaMonitorStore;
+import tallygate.gateway.saga.sql.MySqlSagaStore;
 import tallygate.gateway.saga.store.NewSaga;
 import tallygate.gateway.saga.store.SagaAdminStore.ActionResult;
 import tallygate.gateway.saga.store.SagaStore;
@@ -40,15 +45,15 @@ class SameMillisecondTest {
     private static final String UNDO = SAGA + ":c:s1";
 
     private SteppedClock clock;
-    private AdminStoreRig rig;
-    private AdminStores stores;
+    private LedgerStoreRig rig;
+    private Connections connections;
 
     @BeforeEach
     void open() throws SQLException {
         TestDatabase database = TestDatabases.embedded();
         clock = new SteppedClock(Instant.now());
-        rig = new AdminStoreRig(new TestDatabase(clock.drive(database.settings()), database.root()));
-        stores = rig.stores();
+        rig = new LedgerStoreRig(new TestDatabase(clock.drive(database.settings()), database.root()));
+        connections = rig.connections();
     }
 
     @AfterEach
@@ -59,17 +64,22 @@ class SameMillisecondTest {
 
     @Test
     void onlyTheOwnerRenewsADutyUntilItExpires() {
-        assertThat(stores.sagaMonitor().tryLease("d", 1, LEASE)).isTrue();
-        assertThat(stores.sagaMonitor().tryLease("d", 1, LEASE)).isTrue();
-        assertThat(stores.sagaMonitor().tryLease("d", 2, LEASE)).isFalse();
+        assertThat(new SagaMonitorStore(connections.pool()).tryLease("d", 1, LEASE))
+                .isTrue();
+        assertThat(new SagaMonitorStore(connections.pool()).tryLease("d", 1, LEASE))
+                .isTrue();
+        assertThat(new SagaMonitorStore(connections.pool()).tryLease("d", 2, LEASE))
+                .isFalse();
         clock.pass(LEASE);
-        assertThat(stores.sagaMonitor().tryLease("d", 2, LEASE)).isTrue();
-        assertThat(stores.sagaMonitor().tryLease("d", 1, LEASE)).isFalse();
+        assertThat(new SagaMonitorStore(connections.pool()).tryLease("d", 2, LEASE))
+                .isTrue();
+        assertThat(new SagaMonitorStore(connections.pool()).tryLease("d", 1, LEASE))
+                .isFalse();
     }
 
     @Test
     void aDownloadIsRescheduledToTheEndOfItsLease() {
-        FetchStore fetches = stores.reconcile().fetches();
+        FetchStore fetches = new FetchStore(connections.pool());
         fetches.enqueue(new FetchStore.Item("shop", LocalDate.of(2026, 3, 1), ""));
         FetchStore.Leased leased = fetches.leaseDue(List.of("shop"), LEASE).orElseThrow();
         for (int i = 0; i < 3; i++) {
@@ -79,7 +89,7 @@ class SameMillisecondTest {
 
     @Test
     void anInquiryIsRescheduledToTheEndOfItsLease() {
-        InquiryStore inquiries = stores.reconcile().inquiries();
+        InquiryStore inquiries = new MySqlInquiryStore(connections.pool(), connections.cipher());
         var inquiry = new Inquiry(
                 "shop", Inquiry.Reason.values()[0], "r", "shop", "t", "o", OptionalLong.empty(), "", Optional.empty());
         inquiries.open(inquiry, Duration.ZERO, Duration.ofDays(1));
@@ -92,7 +102,7 @@ class SameMillisecondTest {
     @Test
     void aSagaTransitionMayLeaveItsRequestAsItIs() {
         compensatingSaga();
-        SagaSnapshot saga = stores.sagas()
+        SagaSnapshot saga = new MySqlSagaStore(connections.urgent(), connections.cipher(), MySqlDiscrepancyStore.WRITER)
                 .claim(Set.of(new NewSaga.Kind("order", 1)), 10, 9, LEASE)
                 .getFirst();
         SagaLogEntry entry = saga.entries().get(UNDO);
@@ -105,7 +115,9 @@ class SameMillisecondTest {
                 new Transition.Details(List.of(), List.of(), Sentence.EMPTY, false),
                 new Transition.LeaseAction.Keep(LEASE));
         for (int i = 0; i < 3; i++) {
-            assertThat(stores.sagas().apply(transition)).isEqualTo(TransitionResult.APPLIED);
+            assertThat(new MySqlSagaStore(connections.urgent(), connections.cipher(), MySqlDiscrepancyStore.WRITER)
+                            .apply(transition))
+                    .isEqualTo(TransitionResult.APPLIED);
         }
     }
 
@@ -113,7 +125,8 @@ class SameMillisecondTest {
     void aRefusedCompensationIsNotTakenForSettled() {
         compensatingSaga();
         for (int i = 0; i < 3; i++) {
-            assertThat(stores.sagas().deliver(UNDO, 0, new Reply.Failed(Sentence.verbatim("locked"), "")))
+            assertThat(new MySqlSagaStore(connections.urgent(), connections.cipher(), MySqlDiscrepancyStore.WRITER)
+                            .deliver(UNDO, 0, new Reply.Failed(Sentence.verbatim("locked"), "")))
                     .isInstanceOf(SagaStore.DeliveryResult.Stored.class);
         }
     }
@@ -123,7 +136,8 @@ class SameMillisecondTest {
         compensatingSaga();
         for (int i = 0; i < 3; i++) {
             rig.execute("UPDATE saga_instance SET held = 1");
-            assertThat(stores.sagaAdmin().retry(UNDO, new Actor("ann", "test"), "repaired"))
+            assertThat(new MySqlSagaAdminStore(connections.pool(), connections.cipher())
+                            .retry(UNDO, new Actor("ann", "test"), "repaired"))
                     .isEqualTo(ActionResult.MADE);
         }
     }

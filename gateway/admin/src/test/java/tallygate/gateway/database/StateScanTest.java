@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.operations.FoundTasks;
+import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.TaskRow;
@@ -24,7 +25,7 @@ import tallygate.gateway.task.WaitReason;
 /** Searches by a state, which no index holds. */
 @Tag("mysql")
 class StateScanTest {
-    private final AdminStoreRig rig = new AdminStoreRig(TestDatabases.embedded());
+    private final LedgerStoreRig rig = new LedgerStoreRig(TestDatabases.embedded());
     private final RowFactory factory = new RowFactory(rig);
     private final int lane = factory.lane("orders");
 
@@ -43,8 +44,7 @@ class StateScanTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(state));
-        return rig.stores()
-                .operations()
+        return new OperationsStore(rig.connections().pool(), rig.connections().cipher())
                 .search(new TaskSearch(Optional.empty(), Set.of(), filter, TaskSearch.Span.EVER, after, 500, true));
     }
 

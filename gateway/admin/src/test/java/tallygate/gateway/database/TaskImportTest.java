@@ -19,11 +19,11 @@ class TaskImportTest {
     private static final TaskImport.Origin ORIGIN =
             new TaskImport.Origin("old_task", "shop", "orders", "+08:00", false);
 
-    private Optional<AdminStoreRig> opened = Optional.empty();
+    private Optional<LedgerStoreRig> opened = Optional.empty();
 
     @BeforeAll
     void open() {
-        opened = Optional.of(new AdminStoreRig(TestDatabases.embedded()));
+        opened = Optional.of(new LedgerStoreRig(TestDatabases.embedded()));
         rig().execute("CREATE TABLE old_task (id BIGINT AUTO_INCREMENT PRIMARY KEY, biz_type VARCHAR(32), biz_id"
                 + " VARCHAR(64), event_id VARCHAR(64), payload JSON, status TINYINT, retry_count INT,"
                 + " next_retry_time DATETIME, last_error VARCHAR(512), created_at DATETIME, updated_at"
@@ -38,10 +38,10 @@ class TaskImportTest {
 
     @AfterAll
     void close() {
-        opened.ifPresent(AdminStoreRig::close);
+        opened.ifPresent(LedgerStoreRig::close);
     }
 
-    private AdminStoreRig rig() {
+    private LedgerStoreRig rig() {
         return opened.orElseThrow();
     }
 
@@ -53,7 +53,8 @@ class TaskImportTest {
 
     private long importAll(TaskImport.Origin origin) {
         long added = 0;
-        TaskImport store = rig().stores().taskImport();
+        TaskImport store =
+                new TaskImport(rig().connections().pool(), rig().connections().cipher());
         TaskImport.Chunk chunk = store.take(origin, Long.MIN_VALUE, 2);
         while (chunk.seen() > 0) {
             added += chunk.added();
@@ -92,7 +93,11 @@ class TaskImportTest {
         rig().execute("UPDATE async_task SET status = 2 WHERE event_id = 'e1'");
         old("e3", 0);
 
-        assertThat(rig().stores().taskImport().look(ORIGIN).added()).isOne();
+        assertThat(new TaskImport(
+                                rig().connections().pool(), rig().connections().cipher())
+                        .look(ORIGIN)
+                        .added())
+                .isOne();
         assertThat(importAll(ORIGIN)).isOne();
         assertThat(rig().number("SELECT status FROM async_task WHERE event_id = 'e1'"))
                 .isEqualTo(2);
@@ -115,7 +120,10 @@ class TaskImportTest {
             old("m" + i, 0);
         }
 
-        assertThat(rig().stores().taskImport().take(ORIGIN, Long.MIN_VALUE, 500).added())
+        assertThat(new TaskImport(
+                                rig().connections().pool(), rig().connections().cipher())
+                        .take(ORIGIN, Long.MIN_VALUE, 500)
+                        .added())
                 .isEqualTo(300);
     }
 

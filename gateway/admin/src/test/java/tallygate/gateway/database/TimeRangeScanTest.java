@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.operations.FoundTasks;
+import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.Samples;
@@ -32,7 +33,7 @@ class TimeRangeScanTest {
     private static final int OTHERS = 15_000;
     private static final Instant SPRING = Instant.parse("2020-05-01T00:00:00Z");
 
-    private final AdminStoreRig rig = new AdminStoreRig(TestDatabases.embedded());
+    private final LedgerStoreRig rig = new LedgerStoreRig(TestDatabases.embedded());
     private final RowFactory factory = new RowFactory(rig);
     private final int lane = factory.lane("orders");
 
@@ -45,8 +46,8 @@ class TimeRangeScanTest {
         List<TaskId> found = new ArrayList<>();
         Optional<String> after = Optional.empty();
         do {
-            FoundTasks page = rig.stores()
-                    .operations()
+            FoundTasks page = new OperationsStore(
+                            rig.connections().pool(), rig.connections().cipher())
                     .search(new TaskSearch(Optional.empty(), Set.of(), filter, span, after, 100));
             page.tasks().forEach(task -> found.add(task.id()));
             after = page.next();

@@ -9,8 +9,8 @@ import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tallygate.gateway.admin.store.AdminStores;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.core.Connections;
 import tallygate.gateway.database.TestDatabases;
 
 /** Each change reaches its own user, session or token, and no other. */
@@ -22,9 +22,9 @@ class IdentityStoreTest {
     private static final String SECOND_KEY = "2".repeat(64);
 
     @AutoClose
-    private final AdminStores stores = TestDatabases.embedded().open(AdminStores::new);
+    private final Connections connections = TestDatabases.embedded().open();
 
-    private final IdentityStore store = stores.identity();
+    private final IdentityStore store = new MySqlIdentityStore(connections.pool());
     private final Instant now = Instant.now();
     private final User first = signedIn("first", FIRST_KEY);
     private final User second = signedIn("second", SECOND_KEY);
@@ -72,7 +72,7 @@ class IdentityStoreTest {
 
     @Test
     void revokesOnlyTheGivenToken() {
-        TokenStore tokens = stores.tokens();
+        TokenStore tokens = new MySqlTokenStore(connections.pool());
         long revoked = tokens.add(
                 new TokenStore.NewToken("first", Set.of(Permission.READ), FIRST_KEY, Optional.empty()), OPERATOR);
         tokens.add(new TokenStore.NewToken("second", Set.of(Permission.READ), SECOND_KEY, Optional.empty()), OPERATOR);

@@ -34,10 +34,13 @@ import tallygate.gateway.ingest.commit.IngestLimits;
 import tallygate.gateway.ingest.commit.NodeIdentity;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
 import tallygate.gateway.ingest.rejection.CertificateRequests;
+import tallygate.gateway.ingest.store.MySqlDuplicateStore;
 import tallygate.gateway.jdbc.DatabaseSettings;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.intake.MySqlRejectedStore;
+import tallygate.gateway.task.store.KeyOrder;
 import tallygate.gateway.worker.Worker;
 import tallygate.gateway.worker.policy.RetryPolicy;
 import tallygate.gateway.worker.policy.WorkConfig;
@@ -68,11 +71,13 @@ class CallbackPathTest {
                 DatabaseSettings.Timeouts.within(Duration.ofSeconds(10)),
                 4);
         HttpServer receiver = receiverThatFailsOnce();
-        try (var stores = new CoreStores(settings, WrappingKeys.NONE, System::nanoTime)) {
+        try (var connections = new Connections(settings, WrappingKeys.NONE, System::nanoTime)) {
 
             Worker worker = Worker.of(
-                    stores.work(), new WorkConfig(1, WorkConfig.LEASE_DEFAULT, List.of(routeTo(receiver))), runtime);
-            CallbackIntake intake = intake(stores, worker);
+                    connections.work(new KeyOrder(), (_, _) -> {}),
+                    new WorkConfig(1, WorkConfig.LEASE_DEFAULT, List.of(routeTo(receiver))),
+                    runtime);
+            CallbackIntake intake = intake(connections, worker);
             worker.start();
             intake.start();
             try (var listener = TestListener.with(_ -> {}, intake)) {
@@ -101,12 +106,12 @@ class CallbackPathTest {
         }
     }
 
-    private CallbackIntake intake(CoreStores stores, Worker worker) {
+    private CallbackIntake intake(Connections connections, Worker worker) {
         var ids = new TaskIds(1, 0, clock);
         return new CallbackIntake(
-                () -> stores.webhookIntake("writer", ids::next),
-                stores.rejected(),
-                stores.duplicates(),
+                () -> connections.webhookIntake("writer", ids::next),
+                new MySqlRejectedStore(connections.pool(), connections.cipher()),
+                new MySqlDuplicateStore(connections.pool()),
                 worker.handOver(),
                 () -> Optional.of(new NodeIdentity(ids, 1)),
                 CertificateRequests.NONE,

@@ -27,8 +27,10 @@ import tallygate.gateway.alert.AlertMessage;
 import tallygate.gateway.alert.LoggedAlerts;
 import tallygate.gateway.alert.SentAlerts;
 import tallygate.gateway.alert.TrackedIncident;
-import tallygate.gateway.core.CoreStores;
+import tallygate.gateway.core.Connections;
 import tallygate.gateway.jdbc.Params;
+import tallygate.gateway.node.IncidentRows;
+import tallygate.gateway.node.MySqlAlertLedger;
 import tallygate.gateway.schema.OldSchema;
 import tallygate.gateway.schema.OlderNodes;
 import tallygate.gateway.stepped.SteppedClock;
@@ -48,14 +50,14 @@ class AlertLedgerTest {
 
     @AfterEach
     void close() throws SQLException {
-        one.stores.close();
-        two.stores.close();
+        one.connections.close();
+        two.connections.close();
         rig.close();
         clock.close();
     }
 
     private final class Node {
-        private final CoreStores stores = new TestDatabases.TestDatabase(
+        private final Connections connections = new TestDatabases.TestDatabase(
                         clock.drive(rig.database().settings()), rig.database().root())
                 .open();
         private final AlertManager alerts =
@@ -66,7 +68,7 @@ class AlertLedgerTest {
                     List.of(new Recorded(Alert.Severity.NOTICE, "ops")),
                     new AlertIntervals(Duration.ZERO, Duration.ofHours(4), 60, 20));
             alerts.hosts(Map.of("orders", "shop:443", "refunds", "shop:443"), Map.of());
-            alerts.share(stores.alertLedger(incarnation));
+            alerts.share(new MySqlAlertLedger(connections.pool(), incarnation));
         }
     }
 
@@ -122,7 +124,12 @@ class AlertLedgerTest {
     }
 
     private List<TrackedIncident> stored(Node node) {
-        return node.stores.incidents(Instant.EPOCH, clock.instant().plusSeconds(1), 10);
+        return node.connections
+                .pool()
+                .read(
+                        "incidents",
+                        session -> IncidentRows.between(
+                                session, Instant.EPOCH, clock.instant().plusSeconds(1), 10));
     }
 
     @Test
@@ -185,7 +192,7 @@ class AlertLedgerTest {
         two.alerts.raise(backlog("orders").withFact("orders", "2"));
         pass(10, two);
         assertThat(told()).containsExactly("orders");
-        assertThat(two.stores.openAlerts())
+        assertThat(MySqlAlertLedger.open(two.connections.pool()))
                 .singleElement()
                 .matches(open -> open.age().toMinutes() > 70);
 
@@ -211,8 +218,12 @@ class AlertLedgerTest {
         }
 
         assertThat(stored(one)).hasSize(kept);
-        assertThat(one.stores.incidents(Instant.EPOCH, Instant.EPOCH.plusSeconds(1), 10))
-                .isEmpty();
+        List<TrackedIncident> ofTheFirstSecond = one.connections
+                .pool()
+                .read(
+                        "incidents",
+                        session -> IncidentRows.between(session, Instant.EPOCH, Instant.EPOCH.plusSeconds(1), 10));
+        assertThat(ofTheFirstSecond).isEmpty();
         assertThat(rig.number("SELECT COUNT(*) FROM incident")).isEqualTo(kept);
     }
 
@@ -232,7 +243,7 @@ class AlertLedgerTest {
         assertThat(sent)
                 .singleElement()
                 .matches(message -> SentAlerts.raised(message).size() == 2);
-        assertThat(two.stores.openAlerts())
+        assertThat(MySqlAlertLedger.open(two.connections.pool()))
                 .extracting(aged -> aged.alert().facts())
                 .containsExactly(day, day);
 
@@ -240,7 +251,7 @@ class AlertLedgerTest {
         two.alerts.resolve(AlertKind.STATEMENT_TEST_ROWS, "shop");
         pass(6, two);
         assertThat(sent).flatMap(SentAlerts::resolved).hasSize(2);
-        assertThat(two.stores.openAlerts()).isEmpty();
+        assertThat(MySqlAlertLedger.open(two.connections.pool())).isEmpty();
     }
 
     @Test
@@ -254,7 +265,7 @@ class AlertLedgerTest {
                 .flatMap(SentAlerts::raised)
                 .extracting(alert -> alert.severity() + " " + alert.summary())
                 .containsExactly("WARNING Rejects.", "CRITICAL Rejects.");
-        assertThat(one.stores.openAlerts())
+        assertThat(MySqlAlertLedger.open(one.connections.pool()))
                 .extracting(aged -> aged.alert().publicFacts())
                 .containsExactlyInAnyOrder(Map.of(), Map.of("cause", "endpoint-refuses-everything"));
 
@@ -282,8 +293,8 @@ class AlertLedgerTest {
         one.alerts.raise(backlog("orders"));
         two.alerts.raise(backlog("crm"));
         pass(1, one, two);
-        one.stores.close();
-        two.stores.close();
+        one.connections.close();
+        two.connections.close();
 
         two.alerts.raise(backlog("mails"));
         pass(10, one, two);
@@ -317,7 +328,7 @@ class AlertLedgerTest {
             if (step == 3) {
                 alerts.resolve(AlertKind.DATABASE_DOWN, "database");
             } else if (step == 4) {
-                alerts.share(one.stores.alertLedger(3));
+                alerts.share(new MySqlAlertLedger(one.connections.pool(), 3));
             }
             clock.pass(STEP);
             alerts.round();

@@ -1,9 +1,9 @@
 package tallygate.gateway.database;
 
-import tallygate.gateway.core.CoreStores;
+import tallygate.gateway.core.Connections;
 
 class CoreStatementsTest extends StatementsContract {
     CoreStatementsTest() {
-        super(CoreStores.class, "RejectedPayments.MISSING", "ShopReasons.INSERT", "TaskStates.UNAPPLIED_ATTEMPTS");
+        super(Connections.class, "RejectedPayments.MISSING", "ShopReasons.INSERT", "TaskStates.UNAPPLIED_ATTEMPTS");
     }
 }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import tallygate.gateway.ingest.store.MySqlDuplicateStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.admin.DuplicateCount;
 import tallygate.gateway.task.intake.DuplicateStore.Increment;
@@ -42,14 +43,13 @@ class DuplicateStoreTest {
     }
 
     private void add(long task, long copies, int firstAgo, int lastAgo, String address) {
-        rig().stores()
-                .duplicates()
+        new MySqlDuplicateStore(rig().connections().pool())
                 .add(List.of(new Increment(
                         new TaskId(task), copies, Duration.ofSeconds(firstAgo), Duration.ofSeconds(lastAgo), address)));
     }
 
     private DuplicateCount copies(long task) {
-        return rig().stores().admin().copies(new TaskId(task)).orElseThrow();
+        return rig().admin().copies(new TaskId(task)).orElseThrow();
     }
 
     @Test
@@ -79,7 +79,7 @@ class DuplicateStoreTest {
 
     @Test
     void singleDeliveryHasNoDuplicates() {
-        assertThat(rig().stores().admin().copies(new TaskId(9))).isEmpty();
+        assertThat(rig().admin().copies(new TaskId(9))).isEmpty();
     }
 
     @Test
@@ -90,7 +90,7 @@ class DuplicateStoreTest {
             for (int task = 1; task <= rows; task++) {
                 all.add(new Increment(new TaskId(task), task, Duration.ZERO, Duration.ZERO, "203.0.113.1"));
             }
-            rig().stores().duplicates().add(all);
+            new MySqlDuplicateStore(rig().connections().pool()).add(all);
             assertThat(rig().number("SELECT SUM(copies) FROM callback_copy"))
                     .as("%d tasks", rows)
                     .isEqualTo(rows * (rows + 1L) / 2);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.gateway.core.CommitProbe;
-import tallygate.gateway.core.CoreStores;
+import tallygate.gateway.core.Connections;
 import tallygate.gateway.database.TestDatabases.TestDatabase;
 import tallygate.gateway.jdbc.ConnectionFactory;
 import tallygate.gateway.jdbc.ConnectionPool;
@@ -31,7 +31,7 @@ class ManagedDatabaseTest {
 
     @Test
     void warnsOfAProxyThatSplitsTransactions() throws SQLException {
-        try (CoreStores direct = mysql.open();
+        try (Connections direct = mysql.open();
                 Connection primary = mysql.connect();
                 Connection replica = TestDatabases.embedded().connect();
                 var pool = new ConnectionPool(mysql.settings(), new ConnectionFactory(mysql.settings()))) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.StoreRig;
+import tallygate.gateway.task.store.KeyOrder;
 import tallygate.gateway.task.work.TaskTransition;
 import tallygate.gateway.task.work.WorkStore;
 
@@ -60,7 +61,7 @@ class ManyNodesTest {
         try (ExecutorService threads = Executors.newFixedThreadPool(nodes)) {
             List<Future<?>> working = new ArrayList<>();
             for (int node = 0; node < nodes; node++) {
-                WorkStore store = rig.stores().work();
+                WorkStore store = rig.connections().work(new KeyOrder(), (_, _) -> {});
                 working.add(threads.submit(() -> drainBacklog(store, done, twice)));
             }
             for (Future<?> node : working) {

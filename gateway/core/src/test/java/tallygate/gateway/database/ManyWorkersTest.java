@@ -21,6 +21,7 @@ import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.RowInvariants;
 import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.StoreRig;
+import tallygate.gateway.task.store.KeyOrder;
 import tallygate.gateway.task.work.TaskTransition;
 import tallygate.gateway.task.work.WorkStore;
 
@@ -42,7 +43,7 @@ class ManyWorkersTest {
             fill(rig);
             List<Future<?>> workers = new ArrayList<>();
             for (int number = 0; number < WORKERS; number++) {
-                WorkStore store = rig.stores().work();
+                WorkStore store = rig.connections().work(new KeyOrder(), (_, _) -> {});
                 SplittableRandom random = new SplittableRandom(SEED + number);
                 long owner = 100L + number;
                 workers.add(threads.submit(() -> work(store, owner, random)));

@@ -3,15 +3,23 @@ package tallygate.gateway.database;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import tallygate.gateway.core.CoreStores;
+import tallygate.gateway.core.Connections;
+import tallygate.gateway.node.MySqlNodeStore;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.task.StoreRig;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.admin.AdminStore;
 import tallygate.gateway.task.intake.IntakeStore;
+import tallygate.gateway.task.intake.MySqlRejectedStore;
 import tallygate.gateway.task.intake.RejectedStore;
+import tallygate.gateway.task.store.KeyOrder;
+import tallygate.gateway.task.store.MySqlAdminStore;
+import tallygate.gateway.task.store.MySqlArrivalStore;
+import tallygate.gateway.task.store.MySqlLaneStore;
+import tallygate.gateway.task.store.MySqlProbeStore;
 import tallygate.gateway.task.work.ArrivalStore;
 import tallygate.gateway.task.work.LaneStore;
 import tallygate.gateway.task.work.ProbeStore;
@@ -65,34 +73,44 @@ public class RealRig implements StoreRig, AutoCloseable {
 
     private final TestDatabases.TestDatabase database;
     private final DirectSql direct;
-    private final CoreStores stores;
+    private final Connections connections;
     private final TaskIds ids = new TaskIds(1, 0, Clock.systemUTC());
     private final IntakeStore intake;
     private final WorkStore work;
-
-    @FunctionalInterface
-    protected interface IntakeFactory<S> {
-        IntakeStore create(S stores, String writer, Supplier<TaskId> newIds);
-    }
+    private final MySqlAdminStore.ReleaseCheck releases;
 
     public RealRig(TestDatabases.TestDatabase database) {
-        this(database, database.open(), CoreStores::webhookIntake);
+        this(
+                database,
+                Connections::webhookIntake,
+                connections -> connections.work(new KeyOrder(), (_, _) -> {}),
+                (_, _) -> false);
     }
 
-    protected <S extends CoreStores> RealRig(TestDatabases.TestDatabase database, S stores, IntakeFactory<S> intake) {
+    @FunctionalInterface
+    protected interface IntakeFactory {
+        IntakeStore create(Connections connections, String writer, Supplier<TaskId> newIds);
+    }
+
+    protected RealRig(
+            TestDatabases.TestDatabase database,
+            IntakeFactory intake,
+            Function<Connections, WorkStore> work,
+            MySqlAdminStore.ReleaseCheck releases) {
         this.database = database;
         this.direct = new DirectSql(database);
-        this.stores = stores;
-        this.intake = intake.create(stores, "writer", new TaskIds(2, 0, Clock.systemUTC())::next);
-        this.work = stores.work();
+        this.connections = database.open();
+        this.intake = intake.create(connections, "writer", new TaskIds(2, 0, Clock.systemUTC())::next);
+        this.work = work.apply(connections);
+        this.releases = releases;
     }
 
     public TestDatabases.TestDatabase database() {
         return database;
     }
 
-    public CoreStores stores() {
-        return stores;
+    public Connections connections() {
+        return connections;
     }
 
     public void empty() {
@@ -125,37 +143,37 @@ public class RealRig implements StoreRig, AutoCloseable {
 
     @Override
     public AdminStore admin() {
-        return stores.admin();
+        return new MySqlAdminStore(connections.pool(), connections.cipher(), releases);
     }
 
     @Override
     public ArrivalStore arrivals() {
-        return stores.arrivals();
+        return new MySqlArrivalStore(connections.pool());
     }
 
     @Override
     public ProbeStore probes() {
-        return stores.probes();
+        return new MySqlProbeStore(connections.pool());
     }
 
     @Override
     public IntakeStore shopIntake() {
-        return stores.shopIntake(ids::next);
+        return connections.shopIntake(ids::next);
     }
 
     @Override
     public LaneStore lanes() {
-        return stores.lanes();
+        return new MySqlLaneStore(connections.urgent(), connections.laneIds(), (_, _) -> {});
     }
 
     @Override
     public RejectedStore rejected() {
-        return stores.rejected();
+        return new MySqlRejectedStore(connections.pool(), connections.cipher());
     }
 
     @Override
     public NodeStore nodes() {
-        return stores.nodes();
+        return new MySqlNodeStore(connections.urgent(), List.of());
     }
 
     @Override
@@ -180,6 +198,6 @@ public class RealRig implements StoreRig, AutoCloseable {
     @Override
     public void close() {
         direct.close();
-        stores.close();
+        connections.close();
     }
 }

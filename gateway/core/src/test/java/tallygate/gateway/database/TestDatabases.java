@@ -12,9 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Assumptions;
-import tallygate.gateway.core.CoreStores;
+import tallygate.gateway.core.Connections;
 import tallygate.gateway.embedded.ServerAddress;
 import tallygate.gateway.embedded.TestServers;
 import tallygate.gateway.encryption.WrappingKeys;
@@ -52,24 +51,14 @@ public final class TestDatabases {
 
     private TestDatabases() {}
 
-    @FunctionalInterface
-    public interface StoresFactory<S extends CoreStores> {
-        S create(DatabaseSettings settings, WrappingKeys wrapping, LongSupplier nanos);
-    }
-
     /**
      * A dedicated test database.
      *
      * @param root the same database with all privileges, for injecting faults
      */
     public record TestDatabase(DatabaseSettings settings, DatabaseSettings root) {
-        public CoreStores open() {
-            return open(CoreStores::new);
-        }
-
-        /** Opens a later module's stores, as in {@code open(LedgerStores::new)}. */
-        public <S extends CoreStores> S open(StoresFactory<S> stores) {
-            return stores.create(settings, WrappingKeys.NONE, System::nanoTime);
+        public Connections open() {
+            return new Connections(settings, WrappingKeys.NONE, System::nanoTime);
         }
 
         /** A plain connection with the gateway's rights, in UTC. */
@@ -291,8 +280,8 @@ public final class TestDatabases {
     }
 
     private static TestDatabase migrated(TestDatabase database) {
-        try (CoreStores stores = database.open()) {
-            stores.migrate();
+        try (Connections connections = database.open()) {
+            connections.migrate();
         }
         return database;
     }

@@ -75,7 +75,7 @@ class TwoWritersTest {
     private static Callable<WriterResult> writer(RealRig rig, int number) {
         return () -> {
             TaskIds ids = new TaskIds(10 + number, 0, Clock.systemUTC());
-            IntakeStore intake = rig.stores().webhookIntake("writer-" + number, ids::next);
+            IntakeStore intake = rig.connections().webhookIntake("writer-" + number, ids::next);
             SplittableRandom random = new SplittableRandom(SEED + number);
             List<Insertion> results = new ArrayList<>();
             int deadlocks = 0;

@@ -36,7 +36,7 @@ class HistoryStoreTest {
     }
 
     private final RealRig rig = new RealRig(TestDatabases.embedded());
-    private final HistoryStore store = rig.stores().history();
+    private final HistoryStore store = new MySqlHistoryStore(rig.connections().pool());
     private final DedicatedConnection connection = new DedicatedConnection(
             "history",
             new ConnectionFactory(rig.database().settings()),

@@ -20,7 +20,7 @@ import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tallygate.gateway.core.CoreStores;
+import tallygate.gateway.core.Connections;
 import tallygate.gateway.database.RootSql;
 import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.database.TestDatabases.TestDatabase;
@@ -205,8 +205,8 @@ class MigrationsTest {
 
     @Test
     void commitProbeLeavesAnEmptyDatabaseEmpty() throws SQLException {
-        try (CoreStores stores = DATABASE.open()) {
-            assertThat(stores.probeCommit().level()).isEqualTo(Finding.Level.OK);
+        try (Connections connections = DATABASE.open()) {
+            assertThat(connections.probeCommit().level()).isEqualTo(Finding.Level.OK);
         }
         assertThat(query(DATABASE, "SHOW TABLES")).isEmpty();
     }

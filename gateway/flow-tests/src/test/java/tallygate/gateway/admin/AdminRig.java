@@ -24,8 +24,9 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.bootstrap.AdminModule;
 import tallygate.gateway.bootstrap.RefusingEndpoint;
 import tallygate.gateway.bootstrap.factory.RigEndpoints;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.database.DirectSql;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.LedgerStoreRig;
 import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.http.codec.TestReplies;
@@ -56,7 +57,7 @@ public final class AdminRig implements StoredRows, AutoCloseable {
     private static final String CHEAP_PASSWORD_HASH = "$argon2id$v=19$m=8,t=1,p=1$dGVzdHNhbHQ$aPc886159Br7wvvO3VFotw";
 
     private final DirectSql direct;
-    private final MySqlStores stores;
+    private final Database stores;
     private final TaskIds ids = new TaskIds(1, 0, Clock.systemUTC());
     private final IntakeStore intake;
     private final AdjustableClock clock = new AdjustableClock();
@@ -77,8 +78,8 @@ public final class AdminRig implements StoredRows, AutoCloseable {
 
     public AdminRig(String settings, TestDatabases.TestDatabase database) {
         this.direct = new DirectSql(database);
-        this.stores = database.open(MySqlStores::new);
-        this.intake = stores.intake("writer", ids::next);
+        this.stores = new Database(database.open());
+        this.intake = LedgerStoreRig.intake(stores.connections(), "writer", ids::next);
         this.endpoints = RigEndpoints.make(settings);
         this.refusing = new RefusingEndpoint(stores, ids, clock, endpoints.all());
         this.admin = adminModule();
@@ -129,7 +130,7 @@ public final class AdminRig implements StoredRows, AutoCloseable {
         return refusing;
     }
 
-    public MySqlStores stores() {
+    public Database stores() {
         return stores;
     }
 

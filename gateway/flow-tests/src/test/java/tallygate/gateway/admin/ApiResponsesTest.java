@@ -123,10 +123,7 @@ class ApiResponsesTest {
                 List.of(SampleAccounts.target("shop-stripe", "stripe")));
         try {
             Path file = Files.writeString(folder.resolve("may.csv"), STATEMENT);
-            new StatementImport(
-                            rig.stores().reconcile().reconciliation(),
-                            SampleAccounts.statementReader(),
-                            Clock.systemUTC())
+            new StatementImport(rig.stores().reconciliation(), SampleAccounts.statementReader(), Clock.systemUTC())
                     .importFile(
                             account,
                             new StatementImport.Request(file, LocalDate.parse("2026-05-02"), "", "test"),

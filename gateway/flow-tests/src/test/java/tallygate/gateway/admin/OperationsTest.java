@@ -19,7 +19,7 @@ import tallygate.callback.FailedCall;
 import tallygate.callback.Sentence;
 import tallygate.gateway.admin.api.TaskView;
 import tallygate.gateway.audit.Actor;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.encryption.WrappingKeys;
 import tallygate.gateway.http.codec.HttpReply;
@@ -215,7 +215,7 @@ class OperationsTest {
 
     @Test
     void responsesAreEncryptedErasedAndExpiredWithThePayload() {
-        try (var encrypted = MySqlStores.open(
+        try (var encrypted = Database.open(
                 database.settings(),
                 new WrappingKeys(Map.of("k1", WrappingKeys.key(new byte[32]))),
                 System::nanoTime)) {
@@ -244,7 +244,7 @@ class OperationsTest {
         }
     }
 
-    private TaskId fail(MySqlStores stores, String event) {
+    private TaskId fail(Database stores, String event) {
         TaskId id = task(event, "status = 1, lease_epoch = 1");
         var call = new FailedCall("http://shop.example/pay", 400, 12, "canary&cvv=987&card=41111111111111", true);
         assertThat(stores.work()

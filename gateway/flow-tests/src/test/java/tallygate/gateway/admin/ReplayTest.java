@@ -71,6 +71,7 @@ class ReplayTest {
         assertThat(rig.column("SELECT CONCAT(action, ' ', actor, ' ', reason) FROM audit_log"))
                 .containsExactly("task-reopen management-token the shop lost it");
         Insertion again = rig.stores()
+                .connections()
                 .shopIntake(() -> task)
                 .insert(List.of(Samples.due(task, "evt-old").task()), 0, Duration.ofSeconds(30))
                 .getFirst();

@@ -15,7 +15,8 @@ import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.Finding;
 import tallygate.callback.provider.VerificationResult;
 import tallygate.gateway.alert.LoggedAlerts;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
+import tallygate.gateway.database.LedgerStoreRig;
 import tallygate.gateway.ingest.CallbackIntake;
 import tallygate.gateway.ingest.EndpointService;
 import tallygate.gateway.ingest.commit.IngestLimits;
@@ -40,13 +41,13 @@ import tallygate.signature.Reason;
 public final class RefusingEndpoint implements BoundProvider, AutoCloseable {
     private static final CallbackResponse NO = CallbackResponse.of(401, "text/plain", "failure");
 
-    private final MySqlStores stores;
+    private final Database stores;
     private final KeyService keyService;
     private final CallbackIntake intake;
     private volatile boolean isPutRight;
 
     /** @param others endpoints beside it */
-    public RefusingEndpoint(MySqlStores stores, TaskIds ids, Clock clock, List<Endpoint> others) {
+    public RefusingEndpoint(Database stores, TaskIds ids, Clock clock, List<Endpoint> others) {
         this.stores = stores;
         var alerts = new LoggedAlerts();
         var meters = new SimpleMeterRegistry();
@@ -65,7 +66,7 @@ public final class RefusingEndpoint implements BoundProvider, AutoCloseable {
         List<Endpoint> all = new ArrayList<>(others);
         all.add(shop);
         intake = new CallbackIntake(
-                () -> stores.intake("writer", ids::next),
+                () -> LedgerStoreRig.intake(stores.connections(), "writer", ids::next),
                 stores.rejected(),
                 DuplicateStore.NONE,
                 new DeferredHandOver(),

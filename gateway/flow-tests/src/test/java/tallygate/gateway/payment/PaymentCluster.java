@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.ingest.CallbackIntake;
 import tallygate.gateway.ingest.ConfirmedEventWriter;
 import tallygate.gateway.ingest.endpoint.Endpoint;
@@ -146,7 +146,7 @@ final class PaymentCluster implements AutoCloseable {
                 .bound();
     }
 
-    MySqlStores stores() {
+    Database stores() {
         return gateway.stores();
     }
 

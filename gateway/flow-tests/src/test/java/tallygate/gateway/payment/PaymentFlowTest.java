@@ -306,9 +306,8 @@ class PaymentFlowTest {
                 .extracting(Received::key)
                 .containsExactly("fan:charged-back:d1");
         assertThat(cluster.totals(order)).containsExactly(new OrderTotals("EUR", 4200, 1000, 200, 3000, 0, 0, 0));
-        assertThat(cluster.stores().reconcile().orders().elsewhere("fan", List.of(order)))
-                .isEmpty();
-        assertThat(cluster.stores().reconcile().statements().byEffects("fan", List.of("paid:pay_1", "refunded:r1")))
+        assertThat(cluster.stores().orders().elsewhere("fan", List.of(order))).isEmpty();
+        assertThat(cluster.stores().statements().byEffects("fan", List.of("paid:pay_1", "refunded:r1")))
                 .containsOnlyKeys("paid:pay_1", "refunded:r1");
         assertThat(cluster.stores().accounts().unconfigured(Set.of("fan"), Instant.EPOCH))
                 .noneMatch(account -> account.startsWith("fan"));

@@ -17,7 +17,7 @@ import tallygate.callback.participant.sample.Mode;
 import tallygate.callback.participant.sample.SampleOrder;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.gateway.audit.Actor;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction;
@@ -34,7 +34,7 @@ class SagaFlowTest {
     private final TestDatabases.TestDatabase database = TestDatabases.embedded();
     private final SampleOrder sample = start(database);
     private SteppedGateway gateway;
-    private MySqlStores stores;
+    private Database stores;
     private SagaStarter starter;
     private int orders;
 

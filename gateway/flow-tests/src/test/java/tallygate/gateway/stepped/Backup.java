@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import tallygate.gateway.audit.Actor;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.database.TestDatabases.TestDatabase;
 import tallygate.gateway.task.store.RestoredLanes;
 import tallygate.gateway.task.work.LaneStore;
@@ -55,8 +55,8 @@ final class Backup implements AutoCloseable {
     }
 
     /** The stores of a process that is no node, on the gateway's clock. */
-    MySqlStores open(SteppedGateway gateway) {
-        return MySqlStores.open(gateway.clock().drive(database.settings()), gateway.clock()::nanos);
+    Database open(SteppedGateway gateway) {
+        return Database.open(gateway.clock().drive(database.settings()), gateway.clock()::nanos);
     }
 
     /** Ends the restore as the script of {@code restore-script} does. */

@@ -42,7 +42,7 @@ class DatabaseConnectionsTest {
     void aNodeNeedsAsManyConnectionsAsTheManualSays() throws Exception {
         try (var gateway = new SteppedGateway(folder, CONFIG)) {
             gateway.node().managementUrl();
-            int most = gateway.stores().dedicatedConnections()
+            int most = gateway.stores().connections().dedicatedConnections()
                     + gateway.node()
                             .gateway()
                             .configuration()
@@ -145,6 +145,8 @@ class DatabaseConnectionsTest {
 
     /** The probe opens a new connection. */
     private static void assertLogsIn(SteppedGateway gateway, String when) {
-        assertThat(gateway.stores().probeCommit().isFatal()).as(when).isFalse();
+        assertThat(gateway.stores().connections().probeCommit().isFatal())
+                .as(when)
+                .isFalse();
     }
 }

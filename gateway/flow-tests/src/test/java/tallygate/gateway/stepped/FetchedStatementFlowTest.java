@@ -103,7 +103,7 @@ class FetchedStatementFlowTest {
     }
 
     private void fetch(String report) {
-        gateway.stores().reconcile().fetches().enqueueNow(new FetchStore.Item("fetched", LocalDate.parse(DAY), report));
+        gateway.stores().fetches().enqueueNow(new FetchStore.Item("fetched", LocalDate.parse(DAY), report));
         gateway.advance(Duration.ofMinutes(2));
     }
 

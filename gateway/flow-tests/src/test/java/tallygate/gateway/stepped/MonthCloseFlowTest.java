@@ -292,7 +292,7 @@ class MonthCloseFlowTest {
         gateway.advance(Duration.ofMinutes(1));
         upload("activity", ACTIVITY + charge("A", 45, "45.00,eur", 0));
 
-        assertThat(gateway.stores().reconcile().statements().certificates(first))
+        assertThat(gateway.stores().statements().certificates(first))
                 .singleElement()
                 .matches(day -> day.isComplete());
         assertThat(month().path("complete").asBoolean()).isTrue();

@@ -81,7 +81,7 @@ class ProviderKeysFlowTest {
 
                 LocalDate day =
                         LocalDate.ofInstant(gateway.now(), ZoneOffset.UTC).minusDays(4);
-                gateway.stores().reconcile().fetches().enqueueNow(new FetchStore.Item("shop", day, ""));
+                gateway.stores().fetches().enqueueNow(new FetchStore.Item("shop", day, ""));
                 gateway.advance(Duration.ofMinutes(9));
 
                 assertThat(gateway.receiver().orders("/orders")).containsEntry("A" + day, 1000L);
@@ -100,10 +100,10 @@ class ProviderKeysFlowTest {
     /** The sale is delivered only if both the bill's address and the query's result are verified. */
     private static void assertRecovers(SteppedGateway gateway, int daysAgo) {
         LocalDate day = LocalDate.ofInstant(gateway.now(), ZoneOffset.UTC).minusDays(daysAgo);
-        gateway.stores().reconcile().fetches().enqueueNow(new FetchStore.Item("shop", day, ""));
+        gateway.stores().fetches().enqueueNow(new FetchStore.Item("shop", day, ""));
         gateway.advance(Duration.ofMinutes(2));
         assertThat(gateway.receiver().orders("/orders"))
-                .as("%s", gateway.stores().reconcile().fetches().ofDay(day))
+                .as("%s", gateway.stores().fetches().ofDay(day))
                 .containsEntry("A" + day, 1000L);
     }
 }

@@ -101,8 +101,7 @@ class RefusedTypeAlertTest {
         assertThat(sent("alerts", "text").getFirst())
                 .contains("始终拒绝", "!" + TRIAL)
                 .doesNotContain("涉及资金");
-        assertThat(gateway.stores().reconcile().taskHealth().failingFor(Duration.ZERO))
-                .isEmpty();
+        assertThat(gateway.stores().taskHealth().failingFor(Duration.ZERO)).isEmpty();
         assertThat(gateway.get("/").body()).contains("!" + TRIAL).doesNotContain("route-failing");
 
         gateway.restart().addNode();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.audit.Actor;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 
@@ -307,7 +307,7 @@ class RestoreFlowTest {
         pay("A");
 
         backup.restore(gateway, ofHours(2));
-        try (MySqlStores stores = backup.open(gateway)) {
+        try (Database stores = backup.open(gateway)) {
             var command = new NodeStore.Registration("command/7", "1", "");
             stores.nodes()
                     .leave(

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.admin.Management;
 import tallygate.gateway.cli.TestCommands;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.database.PaymentRecords;
 import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.database.TestDatabases.TestDatabase;
@@ -483,7 +483,7 @@ public final class SteppedGateway implements StoredRows, AutoCloseable {
         return List.copyOf(nodes);
     }
 
-    public MySqlStores stores() {
+    public Database stores() {
         return node().stores();
     }
 

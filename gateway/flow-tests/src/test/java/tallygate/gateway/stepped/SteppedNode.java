@@ -30,7 +30,8 @@ import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.PrivacyFactory;
 import tallygate.gateway.bootstrap.factory.ProviderLoader;
 import tallygate.gateway.cli.serve.CandidateKeys;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.core.Connections;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.jdbc.DatabaseSettings;
 import tallygate.gateway.runtime.ManualScheduler;
 import tallygate.gateway.runtime.RuntimeContext;
@@ -42,7 +43,7 @@ public final class SteppedNode {
     private final Path configFile;
     private final SteppedClock clock;
     private final ManualScheduler scheduler;
-    private final MySqlStores stores;
+    private final Database stores;
     private final RuntimeContext runtime;
     private final Gateway gateway;
     private final AtomicLong nanosSinceStop = new AtomicLong();
@@ -62,7 +63,7 @@ public final class SteppedNode {
                 loaded.config().endpoints(), ProviderLoader.beside(configFile).providers());
         assertThat(bindings.allProblems()).isEmpty();
         scheduler = new ManualScheduler(clock::nanos);
-        stores = new MySqlStores(database, PrivacyFactory.keys(loaded.config()), clock::nanos) {
+        stores = new Database(new Connections(database, PrivacyFactory.keys(loaded.config()), clock::nanos)) {
             @Override
             public WorkStore work() {
                 return withFaults(super.work());
@@ -158,7 +159,7 @@ public final class SteppedNode {
         return meters;
     }
 
-    public MySqlStores stores() {
+    public Database stores() {
         return stores;
     }
 

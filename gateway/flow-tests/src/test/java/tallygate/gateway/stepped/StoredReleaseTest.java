@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tallygate.callback.receiver.CallbackHandler;
 import tallygate.callback.receiver.Envelope;
 import tallygate.callback.receiver.HandlerContext;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.database.TestDatabases.TestDatabase;
 import tallygate.gateway.identity.Role;
@@ -76,8 +76,8 @@ class StoredReleaseTest {
         ReleasedSchema.recreate(database, ReleasedSchema.V0_12_0);
         loadRows(database);
         try (var clock = new SteppedClock(START);
-                var stores = MySqlStores.open(clock.drive(database.settings()), clock::nanos)) {
-            stores.migrate();
+                var stores = Database.open(clock.drive(database.settings()), clock::nanos)) {
+            stores.connections().migrate();
         }
         gateway = new SteppedGateway(folder, stored("tallygate.yaml").replace("RECEIVER", shop.url()), database, START);
     }

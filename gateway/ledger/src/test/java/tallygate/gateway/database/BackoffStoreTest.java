@@ -16,7 +16,7 @@ class BackoffStoreTest {
     private static final Actor LIN = new Actor("lin", "test");
 
     private final LedgerStoreRig rig = new LedgerStoreRig(TestDatabases.embedded());
-    private final BackoffStore store = rig.stores().backoff();
+    private final BackoffStore store = new BackoffStore(rig.connections().pool());
     private int lastId;
 
     @BeforeEach

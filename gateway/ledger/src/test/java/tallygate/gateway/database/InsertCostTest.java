@@ -29,7 +29,7 @@ class InsertCostTest {
     @Test
     void siblingsCostIntakeNoExtraStatement() throws SQLException {
         rig.intake().insert(notices("a"), StoreRig.ME, StoreRig.LEASE);
-        IntakeStore webhooks = rig.stores().webhookIntake("webhooks", rig.ids()::next);
+        IntakeStore webhooks = rig.connections().webhookIntake("webhooks", rig.ids()::next);
         webhooks.insert(notices("b"), StoreRig.ME, StoreRig.LEASE);
         long before = inserts();
 

@@ -1,11 +1,11 @@
 package tallygate.gateway.database;
 
-import tallygate.gateway.ledger.store.LedgerStores;
+import tallygate.gateway.ledger.store.LedgerHooks;
 
 class LedgerStatementsTest extends StatementsContract {
     LedgerStatementsTest() {
         super(
-                LedgerStores.class,
+                LedgerHooks.class,
                 "DiscrepancySql.CONCERNED",
                 "DiscrepancySql.SELECT",
                 "EntryRows.COLUMNS",

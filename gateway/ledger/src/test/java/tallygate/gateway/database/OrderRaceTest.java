@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Sentence;
-import tallygate.gateway.ledger.store.LedgerStores;
+import tallygate.gateway.core.Connections;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.LeasedTask;
@@ -60,12 +60,12 @@ class OrderRaceTest {
 
     private void race(TestDatabases.TestDatabase database) throws Exception {
         try (LedgerStoreRig rig = new LedgerStoreRig(database);
-                LedgerStores second = database.open(LedgerStores::new);
+                Connections second = database.open();
                 var threads = Executors.newFixedThreadPool(3)) {
             List<Future<Boolean>> all = new ArrayList<>();
             all.add(threads.submit(inserts(rig)));
-            all.add(threads.submit(worker(rig.stores().work(), 1)));
-            all.add(threads.submit(worker(second.work(), 2)));
+            all.add(threads.submit(worker(LedgerStoreRig.work(rig.connections()), 1)));
+            all.add(threads.submit(worker(LedgerStoreRig.work(second), 2)));
             for (Future<Boolean> one : all) {
                 assertThat(one.get()).isTrue();
             }
@@ -79,7 +79,7 @@ class OrderRaceTest {
     private static Callable<Boolean> inserts(LedgerStoreRig rig) {
         return () -> {
             TaskIds ids = new TaskIds(3, 0, Clock.systemUTC());
-            IntakeStore intake = rig.stores().intake("racer", ids::next);
+            IntakeStore intake = LedgerStoreRig.intake(rig.connections(), "racer", ids::next);
             for (int step = 0; step < STEPS; step++) {
                 List<NewTask> batch = new ArrayList<>();
                 for (int key = 0; key < KEYS; key++) {

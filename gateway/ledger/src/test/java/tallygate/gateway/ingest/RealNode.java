@@ -7,6 +7,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
+import tallygate.gateway.core.Connections;
+import tallygate.gateway.database.LedgerStoreRig;
 import tallygate.gateway.database.TestDatabases.TestDatabase;
 import tallygate.gateway.ingest.commit.IngestLimits;
 import tallygate.gateway.ingest.commit.IntakeRig;
@@ -14,18 +17,19 @@ import tallygate.gateway.ingest.commit.NodeIdentity;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
 import tallygate.gateway.ingest.rejection.CertificateRequests;
-import tallygate.gateway.ledger.store.LedgerStores;
+import tallygate.gateway.ingest.store.MySqlDuplicateStore;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.store.PaymentStore;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.TaskIds;
+import tallygate.gateway.task.intake.MySqlRejectedStore;
 
 /** A node with the real stores and the threads it has in production; only HTTP is left out. */
 final class RealNode implements AutoCloseable {
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     final RecordingHandOver workers = new RecordingHandOver(Integer.MAX_VALUE);
     final CallbackIntake intake;
-    private final LedgerStores stores;
+    private final Connections connections;
     private final PaymentStore payments;
 
     RealNode(TestDatabase database, int number, int writers) {
@@ -34,15 +38,15 @@ final class RealNode implements AutoCloseable {
 
     RealNode(TestDatabase database, int number, int writers, Duration responseTimeout) {
         Clock clock = Clock.systemUTC();
-        stores = database.open(LedgerStores::new);
+        connections = database.open();
         TaskIds ids = new TaskIds(number, 0, clock);
-        payments = stores.payments(BookingContext.NONE, ids::next);
+        payments = LedgerStoreRig.payments(connections, new AtomicBoolean(), BookingContext.NONE, ids::next);
         Optional<NodeIdentity> identity = Optional.of(new NodeIdentity(ids, 9_000 + number));
         IngestLimits standard = IngestLimits.standard();
         intake = new CallbackIntake(
-                () -> stores.intake("writer", ids::next),
-                stores.rejected(),
-                stores.duplicates(),
+                () -> LedgerStoreRig.intake(connections, "writer", ids::next),
+                new MySqlRejectedStore(connections.pool(), connections.cipher()),
+                new MySqlDuplicateStore(connections.pool()),
                 workers,
                 () -> identity,
                 CertificateRequests.NONE,
@@ -89,6 +93,6 @@ final class RealNode implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        stores.close();
+        connections.close();
     }
 }

@@ -14,11 +14,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.core.CommitProbe;
+import tallygate.gateway.core.Connections;
+import tallygate.gateway.database.LedgerStoreRig;
 import tallygate.gateway.database.RealStore;
 import tallygate.gateway.database.RootSql;
 import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.database.TestDatabases.TestDatabase;
-import tallygate.gateway.ledger.store.LedgerStores;
 import tallygate.gateway.schema.Finding;
 import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.TaskIds;
@@ -68,15 +69,16 @@ class UnusualDefaultsStoreTest extends RealStore {
     @Test
     void firstInsertOfDedicatedAndPooledConnectionsIsCommitted() throws SQLException {
         TaskIds ids = new TaskIds(7, 0, Clock.systemUTC());
-        try (LedgerStores stores = DATABASE.open(LedgerStores::new)) {
-            stores.intake("writer", ids::next)
+        try (Connections connections = DATABASE.open()) {
+            LedgerStoreRig.intake(connections, "writer", ids::next)
                     .insert(List.of(Samples.due(ids.next(), "dedicated").task()), 0, Duration.ofSeconds(30));
-            stores.shopIntake(ids::next)
+            connections
+                    .shopIntake(ids::next)
                     .insert(List.of(Samples.due(ids.next(), "pooled").task()), 0, Duration.ofSeconds(30));
 
             assertThat(RootSql.query(DATABASE, "SELECT event_id FROM async_task"))
                     .containsExactlyInAnyOrder("dedicated", "pooled");
-            assertThat(stores.probeCommit().level()).isEqualTo(Finding.Level.OK);
+            assertThat(connections.probeCommit().level()).isEqualTo(Finding.Level.OK);
         }
     }
 

@@ -13,13 +13,14 @@ import org.junit.jupiter.api.TestInstance;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.store.ReportStore;
 
 /** Finding a few discrepancies does not read the others. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 @Tag("mysql")
 class DiscrepancyCostTest {
-    private final ReconcileStoreRig rig = new ReconcileStoreRig(TestDatabases.embedded());
+    private final LedgerStoreRig rig = new LedgerStoreRig(TestDatabases.embedded());
 
     /** Number n is of task n, order n and day n. A user has accepted the odd ones, and the even ones are open. */
     @BeforeAll
@@ -47,32 +48,26 @@ class DiscrepancyCostTest {
         rig.execute("UPDATE discrepancy SET biz_id = 'order-2' WHERE id = 6");
         DiscrepancyQuery query = DiscrepancyQuery.unsettled(50).ofOrder("order-2");
 
-        assertFinds(() -> rig.stores().discrepancies().list(query), 6L, 4L, 2L);
-        assertFinds(
-                () -> rig.stores().discrepancies().list(query.ofAccount("shop").page(6, 1)), 4L);
+        assertFinds(() -> rig.discrepancies().list(query), 6L, 4L, 2L);
+        assertFinds(() -> rig.discrepancies().list(query.ofAccount("shop").page(6, 1)), 4L);
     }
 
     @Test
     void ofATask() {
         assertFinds(
-                () -> rig.stores()
-                        .discrepancies()
-                        .list(DiscrepancyQuery.unsettled(50).ofTask(8)),
-                8L);
+                () -> rig.discrepancies().list(DiscrepancyQuery.unsettled(50).ofTask(8)), 8L);
     }
 
     @Test
     void acceptedInAPeriod() {
         var period = new Period(LocalDate.of(2020, 1, 1), LocalDate.of(2020, 1, 9));
 
-        assertFinds(() -> rig.stores().reconcile().reconciliation().reports().accepted("shop", period), 1L, 5L, 9L);
+        assertFinds(() -> new ReportStore(rig.connections().pool()).accepted("shop", period), 1L, 5L, 9L);
     }
 
     @Test
     void acceptedByReference() {
-        assertFinds(
-                () -> rig.stores().reconcile().reconciliation().reports().accepted("shop", List.of("2", "3", "5", "7")),
-                5L);
+        assertFinds(() -> new ReportStore(rig.connections().pool()).accepted("shop", List.of("2", "3", "5", "7")), 5L);
     }
 
     private void assertFinds(Supplier<List<DiscrepancyRow>> query, Long... ids) {

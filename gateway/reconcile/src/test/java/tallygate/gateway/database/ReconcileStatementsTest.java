@@ -1,9 +1,9 @@
 package tallygate.gateway.database;
 
-import tallygate.gateway.reconcile.wiring.ReconcileStores;
+import tallygate.gateway.reconcile.StatementStore;
 
 class ReconcileStatementsTest extends StatementsContract {
     ReconcileStatementsTest() {
-        super(ReconcileStores.class, "CertificateSql.TASK_TOTALS");
+        super(StatementStore.class, "CertificateSql.TASK_TOTALS");
     }
 }

@@ -15,17 +15,28 @@ import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertManager;
 import tallygate.gateway.alert.LoggedAlerts;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.store.MySqlDiscrepancyStore;
+import tallygate.gateway.reconcile.store.UnwantedEvents;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.store.TaskHealthStore;
 import tallygate.gateway.worker.monitor.TaskAlerts;
 
 class TaskAlertsTest {
-    private static final ReconcileStoreRig RIG = new ReconcileStoreRig(TestDatabases.embedded());
+    private static final LedgerStoreRig RIG = new LedgerStoreRig(TestDatabases.embedded());
 
     private final AlertManager alertManager =
             new AlertManager(new LoggedAlerts(), InstantSource.system(), System::nanoTime, new SimpleMeterRegistry());
     private final TaskAlerts taskAlerts = new TaskAlerts(
-            RIG.stores().reconcile().taskHealth(), RIG.stores().admin(), alertManager, "node-a", _ -> Optional.empty());
+            new TaskHealthStore(
+                    RIG.connections().pool(),
+                    RIG.connections().refusals(),
+                    UnwantedEvents::new,
+                    new MySqlDiscrepancyStore(RIG.connections().pool())::isResolved),
+            RIG.admin(),
+            alertManager,
+            "node-a",
+            _ -> Optional.empty());
 
     @BeforeEach
     void empty() {
@@ -138,11 +149,10 @@ class TaskAlertsTest {
     @Test
     void alertsAboutOneTaskEndWithTheirCause() {
         insert(1, TaskStatus.FAILED, 1, 0);
-        RIG.stores()
-                .discrepancies()
+        RIG.discrepancies()
                 .open(DiscrepancyFinding.ofTask(
                         "effect-missing",
-                        RIG.stores().admin().find(new TaskId(1)).orElseThrow(),
+                        RIG.admin().find(new TaskId(1)).orElseThrow(),
                         "probe",
                         Sentence.verbatim("missing")));
         for (String kind : List.of("order-blocked", "early-overdue", "effect-missing")) {

@@ -1,9 +1,9 @@
 package tallygate.gateway.database;
 
-import tallygate.gateway.saga.wiring.SagaStores;
+import tallygate.gateway.saga.store.SagaStore;
 
 class SagaStatementsTest extends StatementsContract {
     SagaStatementsTest() {
-        super(SagaStores.class);
+        super(SagaStore.class);
     }
 }

@@ -10,7 +10,7 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.HandlerDatabaseConfig;
 import tallygate.config.Loading;
 import tallygate.config.value.Secret;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.embedded.DataDirLock;
 import tallygate.gateway.embedded.EmbeddedDatabase;
 import tallygate.gateway.embedded.EmbeddedSettings;
@@ -85,11 +85,14 @@ public final class DatabaseSource implements AutoCloseable {
     }
 
     /** Has new connections use this configuration's password, and read its file again when the server refuses it. */
-    public static void followPassword(Loading.Loaded loaded, MySqlStores stores) {
+    public static void followPassword(Loading.Loaded loaded, Database database) {
         external(loaded.config())
-                .ifPresent(settings -> stores.usePassword(
-                        settings.password(),
-                        () -> loaded.effective().rereadDatabasePassword().map(Secret::reveal)));
+                .ifPresent(settings -> database.connections()
+                        .usePassword(
+                                settings.password(),
+                                () -> loaded.effective()
+                                        .rereadDatabasePassword()
+                                        .map(Secret::reveal)));
     }
 
     private static DatabaseSettings settings(GatewayConfig config, String url, String username, String password) {

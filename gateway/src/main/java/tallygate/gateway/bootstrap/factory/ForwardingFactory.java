@@ -17,7 +17,7 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.HttpHandlerConfig;
 import tallygate.config.ResignConfig;
 import tallygate.config.RouteConfig;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.forwarding.ForwardingHandler;
 import tallygate.gateway.forwarding.LateState;
@@ -46,8 +46,9 @@ public final class ForwardingFactory {
             Function<LeasedTask, Optional<LateState>> lateStates,
             AdminStore tasks,
             DiscrepancyStore discrepancies) {
-        public static Stores of(MySqlStores stores) {
-            return new Stores(stores.stuckEntries(), stores.lateStates(), stores.admin(), stores.discrepancies());
+        public static Stores of(Database database) {
+            return new Stores(
+                    database.stuckEntries(), database.lateStates(), database.admin(), database.discrepancies());
         }
     }
 
@@ -56,7 +57,7 @@ public final class ForwardingFactory {
             List<WorkRoute> routes,
             GatewayConfig config,
             Function<String, Optional<Endpoint>> endpoints,
-            Stores stores,
+            Stores database,
             ResponseForms forms,
             RuntimeContext runtime) {
         Function<String, Optional<ForwardingHandler.Source>> sources = name -> endpoints
@@ -86,11 +87,11 @@ public final class ForwardingFactory {
                             new DoubtedSuccesses(sender, forms, http, providers),
                             signing(http.resign()),
                             sources,
-                            stores.staleSignatures(),
-                            new RevokedSignatures(stores.discrepancies()),
+                            database.staleSignatures(),
+                            new RevokedSignatures(database.discrepancies()),
                             runtime.clock());
-                    return route.withHandler(
-                            new LateStateHandler(handler, stores.lateStates(), stores.tasks(), stores.discrepancies()));
+                    return route.withHandler(new LateStateHandler(
+                            handler, database.lateStates(), database.tasks(), database.discrepancies()));
                 })
                 .toList();
     }

@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.imports.FetchStore;
 import tallygate.gateway.reconcile.imports.StatementFetcher;
@@ -36,7 +36,7 @@ final class LocalStatementService implements StatementService {
     private static final Duration UPLOAD_LIFETIME = Duration.ofDays(1);
 
     private final ConfiguredAccounts accounts;
-    private final MySqlStores stores;
+    private final Database database;
     private final StatementFetcher fetcher;
     private final Path uploadFolder;
     private final StatementImport importer;
@@ -72,14 +72,14 @@ final class LocalStatementService implements StatementService {
             StatementImport importer,
             Reconciliation reconciliation,
             StatementFetcher fetcher,
-            MySqlStores stores,
+            Database database,
             Path uploadFolder,
             RuntimeContext runtime) {
         this.accounts = accounts;
         this.importer = importer;
         this.reconciliation = reconciliation;
         this.fetcher = fetcher;
-        this.stores = stores;
+        this.database = database;
         this.uploadFolder = uploadFolder;
         this.jobs = new StatementJobs(runtime.random());
         this.clock = runtime.clock();
@@ -181,7 +181,7 @@ final class LocalStatementService implements StatementService {
             return;
         }
         for (LocalDate day : upload.period().orElseThrow().days()) {
-            if (stores.reconcile().statements().files(kind.source(), day).stream()
+            if (database.statements().files(kind.source(), day).stream()
                     .noneMatch(file -> file.hasMovements() && file.format().equals(format))) {
                 importer.importEmptyDay(kind, day, upload.importedBy());
             }
@@ -219,7 +219,7 @@ final class LocalStatementService implements StatementService {
     @Override
     public Optional<StatementJob> fetch(String name, LocalDate day) {
         return accounts.feed(name).filter(feed -> feed.source().isByDay()).map(feed -> {
-            stores.reconcile().fetches().enqueueNow(new FetchStore.Item(name, day, ""));
+            database.fetches().enqueueNow(new FetchStore.Item(name, day, ""));
             return jobs.start(name, Optional.of(Period.of(day)), _ -> {
                 while (fetcher.fetchDue(List.of(feed))) {
                     // Each download queues the next supplement.
@@ -232,7 +232,7 @@ final class LocalStatementService implements StatementService {
     public Optional<StatementJob> remove(String name, String sha256, String reason, Actor actor) {
         return accounts.account(name)
                 .map(account -> jobs.start(name, Optional.empty(), job -> {
-                    Optional<Period> days = stores.reconcile().statements().remove(name, sha256, reason, actor);
+                    Optional<Period> days = database.statements().remove(name, sha256, reason, actor);
                     if (days.isPresent()) {
                         job.setReports(reconciliation.run(account, days.get(), false, job));
                     }

@@ -11,7 +11,7 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.Mode;
 import tallygate.config.RouteConfig;
 import tallygate.gateway.admin.api.ShopComparisonApi;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.probe.BalanceContext;
 import tallygate.gateway.probe.ShopBooks;
 import tallygate.gateway.probe.ShopComparer;
@@ -45,7 +45,7 @@ public final class ReconciliationFactory {
     private final Supplier<GatewayConfig> config;
     private final Supplier<EndpointBindings> bindings;
     private final ConfiguredAccounts accounts;
-    private final MySqlStores stores;
+    private final Database stores;
     private final Supplier<TaskId> newIds;
     private final RuntimeContext runtime;
 
@@ -53,7 +53,7 @@ public final class ReconciliationFactory {
     public ReconciliationFactory(
             Supplier<GatewayConfig> config,
             Supplier<EndpointBindings> bindings,
-            MySqlStores stores,
+            Database stores,
             Supplier<TaskId> newIds,
             RuntimeContext runtime) {
         this.config = config;
@@ -66,20 +66,20 @@ public final class ReconciliationFactory {
 
     public StatementImport importer() {
         return new StatementImport(
-                stores.reconcile().reconciliation(),
+                stores.reconciliation(),
                 new StatementReader(StatementLimits.standard(), uploadFolder(config.get())),
                 runtime.clock());
     }
 
     public Reconciliation reconciliation() {
         var notifier = new ReconciliationNotifier(
-                stores.reconcile().inquiries(),
-                stores.reconcile().reconciliation().reports(),
+                stores.inquiries(),
+                stores.reconciliation().reports(),
                 runtime.alerts(),
                 this::schedule,
                 () -> config.get().mode() == Mode.PRODUCTION);
         return new Reconciliation(
-                stores.reconcile().reconciliation(),
+                stores.reconciliation(),
                 stores.payments(ConfiguredBookingContext.of(config, bindings), newIds),
                 recovery(),
                 providerClients(),
@@ -88,8 +88,8 @@ public final class ReconciliationFactory {
 
     public StatementFetcher fetcher() {
         return new StatementFetcher(
-                stores.reconcile().fetches(),
-                stores.reconcile().statements(),
+                stores.fetches(),
+                stores.statements(),
                 importer(),
                 reconciliation(),
                 runtime.queryTools(),
@@ -103,15 +103,14 @@ public final class ReconciliationFactory {
     }
 
     public GapCheck gapCheck() {
-        return new GapCheck(
-                stores.reconcile().gaps(), recovery(), stores.discrepancies(), providerClients(), runtime.clock());
+        return new GapCheck(stores.gaps(), recovery(), stores.discrepancies(), providerClients(), runtime.clock());
     }
 
     public StuckEntriesJob stuckEntries() {
         var entries = new StuckEntries(
                 SelectionFactory.payments(stores),
                 stores.stuckEntries(),
-                stores.shopIntake(newIds),
+                stores.connections().shopIntake(newIds),
                 newIds,
                 accounts::settings);
         return new StuckEntriesJob(stores.stuckEntries(), entries, stores.discrepancies());
@@ -128,7 +127,7 @@ public final class ReconciliationFactory {
 
     public OpenOrderQueries openOrderQueries(OpenOrderQueries.Listener listener) {
         return new OpenOrderQueries(
-                stores.reconcile().orderQuestions(),
+                stores.orderQuestions(),
                 orderLookup(),
                 merchantProofs(),
                 stores.waitingSagas(),
@@ -137,8 +136,7 @@ public final class ReconciliationFactory {
     }
 
     public OrderQueryService orderQueryService() {
-        return new OrderQueryService(
-                stores.reconcile().orderQuestions(), orderLookup(), merchantProofs(), accounts::askable);
+        return new OrderQueryService(stores.orderQuestions(), orderLookup(), merchantProofs(), accounts::askable);
     }
 
     public BalanceContext balanceContext() {
@@ -152,8 +150,7 @@ public final class ReconciliationFactory {
                 .filter(endpoint -> endpoint.account().equals(account)
                         || endpoint.formerly().contains(account))
                 .findFirst()
-                .map(endpoint -> stores.reconcile()
-                        .reconciliation()
+                .map(endpoint -> stores.reconciliation()
                         .openings()
                         .opening(endpoint.account(), EndpointFactory.routing(config.get(), endpoint)))
                 .map(opening -> opening.awaitsSwitch() ? opening.firstStart() : opening.at())
@@ -181,21 +178,22 @@ public final class ReconciliationFactory {
         return ShopProbes.open(
                         route,
                         ShopProbes.tools(current),
-                        database -> DatabaseSource.withEmbeddedSchema(database, current, stores.settings()))
+                        database -> DatabaseSource.withEmbeddedSchema(
+                                database, current, stores.connections().settings()))
                 .map(probe -> new ShopComparisonApi.Shop(
                         new ShopBooks(name, ShopProbes.sharing(current, route), probe, after),
                         ShopProbes.batch(route)));
     }
 
     private MerchantProofs merchantProofs() {
-        return new MerchantProofs(stores.reconcile().merchantProofs(), orderLookup(), providerClients());
+        return new MerchantProofs(stores.merchantProofs(), orderLookup(), providerClients());
     }
 
     private OrderLookup orderLookup() {
         return new OrderLookup(
                 inquiryStores(),
-                stores.reconcile().orderQuestions(),
-                stores.reconcile().gaps().skipped(),
+                stores.orderQuestions(),
+                stores.gaps().skipped(),
                 recovery(),
                 providerClients(),
                 this::schedule);
@@ -203,10 +201,7 @@ public final class ReconciliationFactory {
 
     private InquiryProcessor.Stores inquiryStores() {
         return new InquiryProcessor.Stores(
-                stores.reconcile().inquiries(),
-                stores.reconcile().statements(),
-                stores.discrepancies(),
-                stores.reconcile().gaps());
+                stores.inquiries(), stores.statements(), stores.discrepancies(), stores.gaps());
     }
 
     /** Schedules the download of a batch report, filed under the day of its notification. */
@@ -216,8 +211,7 @@ public final class ReconciliationFactory {
                 .filter(feed ->
                         !feed.source().isByDay() && !report.transaction().isEmpty())
                 .filter(feed -> feed.source().isOwnReport(report.eventId()))
-                .forEach(feed -> stores.reconcile()
-                        .fetches()
+                .forEach(feed -> stores.fetches()
                         .enqueue(new FetchStore.Item(
                                 report.source(),
                                 LocalDate.ofInstant(
@@ -232,7 +226,7 @@ public final class ReconciliationFactory {
                 newIds,
                 config.get().dedup().memory(),
                 runtime.clock(),
-                stores.reconcile().importedTasks()::mayHaveBooked);
+                stores.importedTasks()::mayHaveBooked);
     }
 
     private InquiryProcessor.Schedule schedule() {

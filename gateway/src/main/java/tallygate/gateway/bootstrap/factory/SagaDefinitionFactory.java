@@ -8,7 +8,7 @@ import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.SagaConfig;
 import tallygate.config.SagaStepConfig;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.saga.PaymentFeed;
 import tallygate.gateway.saga.RetryDelays;
@@ -27,10 +27,10 @@ public final class SagaDefinitionFactory {
      * @return one message per definition
      * @throws tallygate.gateway.runtime.StoreException if the database is unavailable
      */
-    public static List<String> changed(MySqlStores stores, GatewayConfig config) {
+    public static List<String> changed(Database database, GatewayConfig config) {
         List<String> problems = new ArrayList<>();
         for (SagaConfig saga : config.sagas().definitions().values()) {
-            long open = stores.definitions().countOpenWithDifferentBody(of(saga));
+            long open = database.definitions().countOpenWithDifferentBody(of(saga));
             if (open > 0) {
                 problems.add("sagas.definitions." + saga.name() + ": version " + saga.version()
                         + " differs from the version " + saga.version() + " that " + open
@@ -41,9 +41,9 @@ public final class SagaDefinitionFactory {
     }
 
     /** Like {@link #changed}, but reports an unavailable database as a problem, which rejects the reload. */
-    public static List<String> changedAtReload(MySqlStores stores, GatewayConfig config) {
+    public static List<String> changedAtReload(Database database, GatewayConfig config) {
         try {
-            return changed(stores, config);
+            return changed(database, config);
         } catch (StoreException e) {
             return List.of(
                     "sagas.definitions: could not be compared with the open sagas; reload again once the database"

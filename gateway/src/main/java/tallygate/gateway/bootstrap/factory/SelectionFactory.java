@@ -2,7 +2,7 @@ package tallygate.gateway.bootstrap.factory;
 
 import java.util.function.Supplier;
 import tallygate.config.GatewayConfig;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.selection.PaymentSelection;
 import tallygate.gateway.selection.SelectingRoutes;
 import tallygate.gateway.selection.StoredPayments;
@@ -12,15 +12,15 @@ import tallygate.gateway.worker.dispatch.DeliveryFactory;
 public final class SelectionFactory {
     private SelectionFactory() {}
 
-    public static PaymentSelection selection(Supplier<GatewayConfig> config, MySqlStores stores) {
+    public static PaymentSelection selection(Supplier<GatewayConfig> config, Database database) {
         return new PaymentSelection(
-                payments(stores),
-                stores.selections(),
-                stores.discrepancies(),
+                payments(database),
+                database.selections(),
+                database.discrepancies(),
                 (endpoint, route) -> SelectingRoutes.of(config.get(), endpoint, route));
     }
 
-    public static StoredPayments payments(MySqlStores stores) {
-        return new StoredPayments(stores.ledger(), stores.admin(), DeliveryFactory::of);
+    public static StoredPayments payments(Database database) {
+        return new StoredPayments(database.ledger(), database.admin(), DeliveryFactory::of);
     }
 }

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.payment.Booker;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.BookingHandOver;
@@ -42,17 +42,18 @@ public final class BookingJobs {
     private volatile LedgerState state = LedgerState.COMPLETE;
 
     public BookingJobs(
-            MySqlStores stores,
+            Database database,
             BookingContext context,
             Supplier<TaskId> newIds,
             Booker.Delivery delivery,
             RuntimeContext runtime) {
         this.worker = delivery.worker();
-        this.payments = stores.payments(context, newIds);
-        this.booker = new Booker(stores.booker(context, newIds), stores.dueBooker(context, newIds), delivery, runtime);
+        this.payments = database.payments(context, newIds);
+        this.booker =
+                new Booker(database.booker(context, newIds), database.dueBooker(context, newIds), delivery, runtime);
         this.jobs = runtime.newScheduler();
-        this.monitor = new LedgerMonitor(stores.ledgerCheck(), stores.discrepancies(), runtime);
-        this.gaps = stores.gapReports();
+        this.monitor = new LedgerMonitor(database.ledgerCheck(), database.discrepancies(), runtime);
+        this.gaps = database.gapReports();
         this.newEvents = jobs.definePaced("ledger-booking", RETRY_DELAY, booker::bookNew);
         Gauge.builder("tallygate.ledger.complete", () -> state == LedgerState.COMPLETE ? 1 : 0)
                 .description("1 once the tasks of earlier versions are in the ledger.")

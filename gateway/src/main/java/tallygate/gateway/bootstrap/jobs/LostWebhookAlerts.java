@@ -16,7 +16,7 @@ import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.bootstrap.factory.ConfiguredAccounts;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.ingest.commit.CommittedTasks;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.StoredCertificate;
@@ -44,15 +44,15 @@ public final class LostWebhookAlerts {
     private static final Duration INTERVAL = Duration.ofMinutes(1);
 
     private final CommittedTasks committed;
-    private final MySqlStores stores;
+    private final Database database;
     private final ConfiguredAccounts accounts;
     private int verifiedGeneration;
     private long verifiedCount;
     private Instant verifiedAt = Instant.EPOCH;
 
-    public LostWebhookAlerts(CommittedTasks committed, MySqlStores stores, ConfiguredAccounts accounts) {
+    public LostWebhookAlerts(CommittedTasks committed, Database database, ConfiguredAccounts accounts) {
         this.committed = committed;
-        this.stores = stores;
+        this.database = database;
         this.accounts = accounts;
     }
 
@@ -82,14 +82,14 @@ public final class LostWebhookAlerts {
 
     private void addLosses(Map<String, Alert> byAccount, Instant now) {
         Map<TaskId, String> stored = committed.since(now.minus(VERIFIED));
-        Set<TaskId> lost = stores.webhookHistory().missing(stored.keySet());
+        Set<TaskId> lost = database.webhookHistory().missing(stored.keySet());
         if (lost.isEmpty()) {
             return;
         }
         // What other nodes have lost is later than the last surviving task, too.
         TaskId first = Collections.min(lost, Comparator.comparingLong(TaskId::value));
         TaskId last = Collections.max(lost, Comparator.comparingLong(TaskId::value));
-        Instant from = stores.webhookHistory().lastBefore(first).orElse(TaskIds.instantOf(first));
+        Instant from = database.webhookHistory().lastBefore(first).orElse(TaskIds.instantOf(first));
         stored.keySet().retainAll(lost);
         for (String account : Set.copyOf(stored.values())) {
             byAccount.compute(
@@ -129,8 +129,7 @@ public final class LostWebhookAlerts {
         String account = alert.subject();
         Instant until = time(alert, UNTIL);
         if (accounts.eventLists().containsKey(account)) {
-            return stores.reconcile()
-                    .gaps()
+            return database.gaps()
                     .checkedWithin(account, OPEN_MAX)
                     .filter(until.plus(GAP_CHECK_LAG)::isBefore)
                     .isPresent();
@@ -145,7 +144,7 @@ public final class LostWebhookAlerts {
         return LocalDate.ofInstant(from, account.zone())
                 .datesUntil(LocalDate.ofInstant(until, account.zone()).plusDays(1))
                 .allMatch(day -> {
-                    List<StoredCertificate> ofDay = stores.reconcile().statements().certificates(day).stream()
+                    List<StoredCertificate> ofDay = database.statements().certificates(day).stream()
                             .filter(certificate -> certificate.source().equals(account.source()))
                             .toList();
                     return !ofDay.isEmpty() && ofDay.stream().allMatch(StoredCertificate::isComplete);

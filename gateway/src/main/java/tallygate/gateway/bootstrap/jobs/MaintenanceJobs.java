@@ -27,7 +27,7 @@ import tallygate.gateway.bootstrap.factory.PrivacyFactory;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.bootstrap.factory.SelectionFactory;
 import tallygate.gateway.database.ClockRepair;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyReview;
 import tallygate.gateway.discrepancy.DiscrepancyRule;
@@ -74,7 +74,7 @@ public final class MaintenanceJobs implements AutoCloseable {
     /** For jobs that page through a provider's API or import large files. */
     private static final Duration LONG_RUN = Duration.ofHours(1);
 
-    private final MySqlStores stores;
+    private final Database database;
     private final Supplier<GatewayConfig> config;
     private final ReconciliationFactory factory;
     private final ConfiguredAccounts accounts;
@@ -89,41 +89,36 @@ public final class MaintenanceJobs implements AutoCloseable {
 
     /** @param config returns the current configuration, so a reload applies from each job's next run */
     public MaintenanceJobs(
-            MySqlStores stores,
+            Database database,
             Supplier<GatewayConfig> config,
             ReconciliationFactory factory,
             ConfiguredAccounts accounts,
             RuntimeContext runtime) {
-        this.stores = stores;
+        this.database = database;
         this.config = config;
         this.factory = factory;
         this.accounts = accounts;
         this.runtime = runtime;
         this.jobs = runtime.newScheduler();
-        this.clockRepair = stores.clockRepair();
+        this.clockRepair = database.clockRepair();
         this.gapAlert = new GapAlert(
-                stores.missedWebhooks(),
-                stores.webhookHistory(),
-                stores.lanes(),
-                stores.reconcile().orderQuestions(),
+                database.missedWebhooks(),
+                database.webhookHistory(),
+                database.lanes(),
+                database.orderQuestions(),
                 config,
                 runtime.alerts());
         this.startedAt = runtime.nanos().getAsLong();
         var gaps = factory.gapCheck();
         this.gapCheck = new GapCheckJob(
                 gaps,
-                stores.reconcile().gaps(),
+                database.gaps(),
                 new WebhookSettingsCheck(
-                        gaps,
-                        stores.reconcile().gaps(),
-                        stores.webhookHistory(),
-                        config,
-                        runtime.alerts(),
-                        runtime.clock()),
+                        gaps, database.gaps(), database.webhookHistory(), config, runtime.alerts(), runtime.clock()),
                 config,
                 accounts::eventLists,
                 gapAlert::check,
-                new GapCheckPace(stores.webhookHistory()::arrivals, config, runtime.clock(), runtime.nanos()),
+                new GapCheckPace(database.webhookHistory()::arrivals, config, runtime.clock(), runtime.nanos()),
                 runtime.alerts(),
                 runtime.meters());
         this.scheduledGapCheck = jobs.definePaced(OutageRules.GAP_CHECK, POLL_INTERVAL, LONG_RUN, this::checkGaps);
@@ -145,7 +140,7 @@ public final class MaintenanceJobs implements AutoCloseable {
     private NextRun checkGaps() throws InterruptedException {
         if (!hasCheckedGaps
                 && (config.get().sagas().definitions().values().stream().anyMatch(SagaConfig::awaitsPayment)
-                        || stores.lanes().lanes().stream()
+                        || database.lanes().lanes().stream()
                                 .anyMatch(lane -> lane.pause().isPresent()))) {
             gapCheck.recordFailover();
         }
@@ -166,7 +161,7 @@ public final class MaintenanceJobs implements AutoCloseable {
         startAuditJobs();
 
         var bulkRetries = new BulkRetryRunner(
-                stores.bulk(),
+                database.bulk(),
                 incarnation,
                 route -> Optional.ofNullable(config.get().routes().get(route))
                         .map(RouteConfig::concurrency)
@@ -175,16 +170,15 @@ public final class MaintenanceJobs implements AutoCloseable {
         jobs.schedule(
                 "outage-follow-up",
                 OutageFollowUp.INTERVAL,
-                new OutageFollowUp(stores.backoff(), this::synchronousRoutes)::run);
-        Map<DiscrepancyKind, DiscrepancyRule> rules =
-                new HashMap<>(MovementRules.of(stores.reconcile().statements()));
-        rules.put(DiscrepancyKind.NOT_SELECTED, SelectionFactory.selection(config, stores)::review);
-        rules.put(DiscrepancyKind.LEDGER_DIFFERS, LedgerMonitor.rule(stores.ledgerCheck()));
-        rules.put(DiscrepancyKind.EFFECT_MISSING, OutcomeProbeJob.rule(stores.probes(), stores.admin()));
+                new OutageFollowUp(database.backoff(), this::synchronousRoutes)::run);
+        Map<DiscrepancyKind, DiscrepancyRule> rules = new HashMap<>(MovementRules.of(database.statements()));
+        rules.put(DiscrepancyKind.NOT_SELECTED, SelectionFactory.selection(config, database)::review);
+        rules.put(DiscrepancyKind.LEDGER_DIFFERS, LedgerMonitor.rule(database.ledgerCheck()));
+        rules.put(DiscrepancyKind.EFFECT_MISSING, OutcomeProbeJob.rule(database.probes(), database.admin()));
         jobs.schedulePaced(
                 "discrepancy-review",
                 DiscrepancyReview.INTERVAL,
-                new DiscrepancyReview(stores.discrepancies(), rules, runtime.nanos())::run);
+                new DiscrepancyReview(database.discrepancies(), rules, runtime.nanos())::run);
         StuckEntriesJob stuck = factory.stuckEntries();
         jobs.schedulePaced(
                 "stuck-entries",
@@ -193,7 +187,7 @@ public final class MaintenanceJobs implements AutoCloseable {
         jobs.schedulePaced(
                 "key-revocation",
                 RevocationJob.INTERVAL,
-                new RevocationJob(stores.revocations(), releaseQueued, runtime.nanos())::run);
+                new RevocationJob(database.revocations(), releaseQueued, runtime.nanos())::run);
     }
 
     public void start(ApprovalStore approvals) {
@@ -203,7 +197,7 @@ public final class MaintenanceJobs implements AutoCloseable {
 
     /** A start or a reload may have brought the key that a rejected payment was signed with. */
     public void start(Supplier<EndpointTable> endpoints) {
-        RejectedPayments rejected = stores.rejectedPayments();
+        RejectedPayments rejected = database.rejectedPayments();
         var seen = new AtomicReference<EndpointTable>();
         jobs.schedulePaced("rejected-payments", RejectedPayments.INTERVAL, () -> {
             EndpointTable table = endpoints.get();
@@ -234,37 +228,39 @@ public final class MaintenanceJobs implements AutoCloseable {
     private void startStorageJobs() {
         jobs.schedule("clock-repair", ClockRepair.INTERVAL, clockRepair::run);
         var retention = new RetentionJob(
-                stores.retention(),
-                stores.rejected(),
-                stores.reconcile().orderQuestions(),
-                stores.history(),
+                database.retention(),
+                database.rejected(),
+                database.orderQuestions(),
+                database.history(),
                 config,
                 runtime.meters());
         jobs.schedulePaced(
                 "retention",
                 RetentionJob.INTERVAL,
                 // The ledger must read the tasks of earlier versions before they expire, and locks them.
-                () -> stores.ledger().state() == LedgerState.ENTERING_HISTORY
+                () -> database.ledger().state() == LedgerState.ENTERING_HISTORY
                         ? NextRun.after(RetentionJob.INTERVAL)
                         : retention.run());
-        PaymentList payments = stores.paymentList();
+        PaymentList payments = database.paymentList();
         jobs.schedulePaced(
                 "ledger-summaries",
                 SUMMARY_INTERVAL,
                 () -> NextRun.after(payments.summarise() ? SUMMARY_PAUSE : SUMMARY_INTERVAL));
-        var keys = new PayloadKeyJob(stores.vault(), runtime.alerts());
+        var keys = new PayloadKeyJob(database.vault(), runtime.alerts());
         jobs.schedule("payload-keys", PayloadKeyJob.INTERVAL, keys::checkKeys);
         jobs.schedulePaced(
                 "payload-reencryption",
                 PayloadKeyJob.INTERVAL,
                 () -> keys.reencrypt(config.get().retention()));
         jobs.schedule(
-                "query-plans", POLL_INTERVAL, new QueryPlanJob(stores::plans, runtime.alerts(), runtime.nanos())::run);
+                "query-plans",
+                POLL_INTERVAL,
+                new QueryPlanJob(database::plans, runtime.alerts(), runtime.nanos())::run);
         jobs.schedule("backup-age", Duration.ofMinutes(5), this::checkBackupAge);
     }
 
     private void checkBackupAge() {
-        if (stores.isBackupOverdue()) {
+        if (database.isBackupOverdue()) {
             runtime.alerts()
                     .raise(new Alert(
                             AlertKind.BACKUP_STALE,
@@ -280,14 +276,13 @@ public final class MaintenanceJobs implements AutoCloseable {
     private void startReconciliationJobs(BooleanSupplier isLoadingHistory) {
         scheduledGapCheck.start();
         jobs.schedule("webhook-watch", WebhookSettingsCheck.WATCH_INTERVAL, gapCheck::watchTraffic);
-        var coverage =
-                new CoverageJob(accounts, stores.reconcile().reconciliation().reports(), runtime);
+        var coverage = new CoverageJob(accounts, database.reconciliation().reports(), runtime);
         startLong(
                 "coverage",
                 CoverageJob.INTERVAL,
                 () -> isLoadingHistory.getAsBoolean() ? NextRun.after(CoverageJob.INTERVAL) : coverage.run());
         var folders = new StatementFolderJob(
-                config, accounts::account, factory.importer(), factory.reconciliation(), stores, runtime);
+                config, accounts::account, factory.importer(), factory.reconciliation(), database, runtime);
         startLong("statement-folders", POLL_INTERVAL, () -> {
             folders.round();
             return NextRun.after(POLL_INTERVAL);
@@ -298,28 +293,24 @@ public final class MaintenanceJobs implements AutoCloseable {
                 new StatementDownloadJob(accounts, factory.fetcher(), runtime.alerts())::run);
         var inquiries = new InquiryJob(
                 factory.inquiryProcessor(),
-                stores.reconcile().inquiries(),
+                database.inquiries(),
                 factory.openOrderQueries(gapAlert::countRecovered),
-                new OrderQueryAlerts(
-                        stores.reconcile().orderQuestions(),
-                        stores.reconcile().merchantProofs(),
-                        accounts::askable,
-                        runtime),
+                new OrderQueryAlerts(database.orderQuestions(), database.merchantProofs(), accounts::askable, runtime),
                 runtime);
         startLong("payment-inquiry", InquiryJob.INTERVAL, inquiries::run);
         var deliveries = new ApprovedDeliveriesJob(
-                stores.reconcile().reconciliation().reports(), accounts::account, factory.reconciliation());
+                database.reconciliation().reports(), accounts::account, factory.reconciliation());
         startLong("approved-deliveries", ApprovedDeliveriesJob.INTERVAL, deliveries::run);
         var days = new WaitingDaysJob(
-                stores.reconcile().reconciliation(), accounts::account, factory.reconciliation(), runtime.clock());
+                database.reconciliation(), accounts::account, factory.reconciliation(), runtime.clock());
         startLong("waiting-days", WaitingDaysJob.INTERVAL, days::run);
-        var orders = stores.reconcile().orderChecks();
+        var orders = database.orderChecks();
         jobs.schedulePaced(
                 "order-checks",
                 OrderCheckStore.INTERVAL,
                 () -> orders.step() ? NextRun.NOW : NextRun.after(OrderCheckStore.INTERVAL));
         var discrepancies = new OpenDiscrepanciesJob(
-                stores.discrepancies(), stores.responseForms(), runtime.alerts(), runtime.meters());
+                database.discrepancies(), database.responseForms(), runtime.alerts(), runtime.meters());
         jobs.schedulePaced("open-discrepancies", OpenDiscrepanciesJob.INTERVAL, discrepancies::step);
     }
 
@@ -328,7 +319,7 @@ public final class MaintenanceJobs implements AutoCloseable {
     }
 
     private void startAuditJobs() {
-        AuditChainStore chain = stores.auditChain();
+        AuditChainStore chain = database.auditChain();
         jobs.schedule("audit-chain", AUDIT_INTERVAL, () -> chain.seal(AUDIT_BATCH));
         var heads = new AuditAnchorWriter(
                 chain, PrivacyFactory.auditHeads(config.get()), runtime.clock(), runtime.alerts());

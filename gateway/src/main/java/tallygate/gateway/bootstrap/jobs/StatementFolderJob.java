@@ -29,7 +29,7 @@ import tallygate.config.StatementConfig;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Progress;
 import tallygate.gateway.reconcile.StatementStore.StoredFile;
@@ -49,7 +49,7 @@ public final class StatementFolderJob {
 
     private final Supplier<GatewayConfig> config;
     private final Function<String, Optional<Account>> accounts;
-    private final MySqlStores stores;
+    private final Database database;
     private final RuntimeContext runtime;
     private final StatementImport importer;
     private final Reconciliation reconciliation;
@@ -62,11 +62,11 @@ public final class StatementFolderJob {
             Function<String, Optional<Account>> accounts,
             StatementImport importer,
             Reconciliation reconciliation,
-            MySqlStores stores,
+            Database database,
             RuntimeContext runtime) {
         this.config = config;
         this.accounts = accounts;
-        this.stores = stores;
+        this.database = database;
         this.runtime = runtime;
         this.importer = importer;
         this.reconciliation = reconciliation;
@@ -88,7 +88,7 @@ public final class StatementFolderJob {
     private boolean isExpected(StatementConfig statement) {
         return statement.folder().isPresent()
                 || statement.fetch().isRequested()
-                || (statement.fetch().isOn() && stores.reconcile().fetches().hasFetched(statement.account()));
+                || (statement.fetch().isOn() && database.fetches().hasFetched(statement.account()));
     }
 
     private void scanFolder(Path folder, Account account) throws InterruptedException {
@@ -214,8 +214,7 @@ public final class StatementFolderJob {
             return false;
         }
         try {
-            return stores
-                    .reconcile()
+            return database
                     .statements()
                     .files(account.source(), day(refused.getFileName().toString()))
                     .stream()
@@ -263,12 +262,11 @@ public final class StatementFolderJob {
         Instant now = runtime.clock().instant();
         LocalDate due =
                 LocalDate.ofInstant(now.minus(DUE_AFTER), account.zone()).minusDays(1);
-        boolean isThere =
-                StoredFile.listEverything(stores.reconcile().statements().files(account.source(), due));
+        boolean isThere = StoredFile.listEverything(database.statements().files(account.source(), due));
         if (isThere || due.isBefore(firstDay(account))) {
             runtime.alerts().resolve(AlertKind.STATEMENT_LATE, account.source());
         } else {
-            String last = stores.reconcile().fetches().ofDay(due).stream()
+            String last = database.fetches().ofDay(due).stream()
                     .filter(view -> view.item().source().equals(account.source()))
                     .findFirst()
                     .map(view -> view.detail().english())
@@ -288,6 +286,6 @@ public final class StatementFolderJob {
     /** The day on which the gateway first had the account. */
     private LocalDate firstDay(Account account) {
         List<String> formerNames = account.endpoints().getFirst().routing().formerAccounts();
-        return LocalDate.ofInstant(stores.reconcile().gaps().openedAt(account.source(), formerNames), account.zone());
+        return LocalDate.ofInstant(database.gaps().openedAt(account.source(), formerNames), account.zone());
     }
 }

@@ -30,7 +30,7 @@ import tallygate.gateway.cli.support.DatabaseReport;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.StoredConflicts;
 import tallygate.gateway.cli.support.Terminal;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.jdbc.DatabaseSettings;
 import tallygate.gateway.local.ClassPathJars;
 import tallygate.gateway.local.HandlerChecks;
@@ -137,21 +137,21 @@ public final class CheckConfigCommand extends BaseCommand implements Callable<In
             out.println(message("check-config.embedded"));
             return Exit.OK;
         }
-        try (MySqlStores stores =
-                MySqlStores.open(settings.get().forCommand(), PrivacyFactory.keys(config), System::nanoTime)) {
-            List<Finding> findings = new ArrayList<>(
-                    DatabaseReport.check(stores, config, Clock.systemUTC(), Language.fromEnvironment(System.getenv())));
-            findings.addAll(stores.probeTables());
+        try (Database database =
+                Database.open(settings.get().forCommand(), PrivacyFactory.keys(config), System::nanoTime)) {
+            List<Finding> findings = new ArrayList<>(DatabaseReport.check(
+                    database, config, Clock.systemUTC(), Language.fromEnvironment(System.getenv())));
+            findings.addAll(database.connections().probeTables());
             if (findings.stream().noneMatch(finding -> finding.isFatal() || finding.isReadOnly())) {
-                findings.add(stores.probeCommit());
-                findings.add(stores.probeRouting());
+                findings.add(database.connections().probeCommit());
+                findings.add(database.connections().probeRouting());
             }
             findings.forEach(finding -> out.println(DatabaseReport.line(finding)));
             if (!DatabaseReport.blocking(findings, config.mode()).isEmpty()) {
                 return Exit.CONFIG;
             }
             List<String> problems =
-                    StoredConflicts.find(stores, config, Clock.systemUTC().instant());
+                    StoredConflicts.find(database, config, Clock.systemUTC().instant());
             problems.forEach(out::println);
             return problems.isEmpty() ? Exit.OK : Exit.CONFIG;
         } catch (StoreException e) {

@@ -6,7 +6,7 @@ import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
 import tallygate.config.text.Messages;
-import tallygate.gateway.admin.store.AdminStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.identity.AccessToken;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.identity.TokenOwnership;
@@ -16,10 +16,10 @@ import tallygate.gateway.privacy.DisplayText;
 /** The users who can sign in to a restored database, and the tokens that it accepts. */
 record RestoredAccess(List<User> users, List<AccessToken> tokens) {
 
-    static RestoredAccess read(AdminStores stores) {
-        TokenOwnership ownership = stores.tokens().ownership();
+    static RestoredAccess read(Database database) {
+        TokenOwnership ownership = database.tokens().ownership();
         return new RestoredAccess(
-                stores.identity().users().stream()
+                database.identity().users().stream()
                         .filter(user -> !user.isDisabled())
                         .toList(),
                 ownership.valid(ownership.tokens()));

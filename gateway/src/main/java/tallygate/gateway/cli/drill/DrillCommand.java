@@ -24,7 +24,7 @@ import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Distribution;
 import tallygate.gateway.cli.support.Exit;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.embedded.DataDirLock;
 import tallygate.gateway.embedded.EmbeddedException;
 import tallygate.gateway.embedded.Trees;
@@ -109,7 +109,7 @@ public final class DrillCommand extends BaseCommand implements Callable<Integer>
         boolean hasPassed = true;
         try (DataDirLock lock = DataDirLock.take(loaded.config().dataDir());
                 DatabaseSource database = DatabaseSource.of(loaded.config(), lock, Distribution.home(), (_, _) -> {});
-                MySqlStores stores = MySqlStores.open(database.settings(), System::nanoTime);
+                Database stores = Database.open(database.settings(), System::nanoTime);
                 DrillRig rig = new DrillRig(folder, database, !isUnguarded)) {
             String server = stores.check(Clock.systemUTC()).stream()
                     .filter(finding -> finding.what().equals("version"))
@@ -136,7 +136,7 @@ public final class DrillCommand extends BaseCommand implements Callable<Integer>
         }
     }
 
-    private void runRounds(DrillRig rig, MySqlStores stores, DrillResults results, long runSeed)
+    private void runRounds(DrillRig rig, Database stores, DrillResults results, long runSeed)
             throws InterruptedException {
         RandomGenerator random = new SplittableRandom(runSeed);
         String run = "d" + runSeed;

@@ -16,7 +16,7 @@ import tallygate.callback.participant.sample.Mode;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.cli.drill.DrillResults.Invariant;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.saga.start.SagaStarter;
@@ -39,7 +39,7 @@ final class DrillSagas implements DrillExercise.Restorable {
     private static final Actor DRILL = new Actor("drill", "cli");
 
     private final DrillRig rig;
-    private final MySqlStores stores;
+    private final Database database;
     private final DrillResults results;
     private final RandomGenerator random;
     private final SagaStarter starter;
@@ -52,13 +52,13 @@ final class DrillSagas implements DrillExercise.Restorable {
     private int manualRetries;
 
     /** @param run makes business ids unique to this run */
-    DrillSagas(DrillRig rig, MySqlStores stores, DrillResults results, RandomGenerator random, String run) {
+    DrillSagas(DrillRig rig, Database database, DrillResults results, RandomGenerator random, String run) {
         this.rig = rig;
-        this.stores = stores;
+        this.database = database;
         this.results = results;
         this.random = random;
         this.run = run;
-        this.starter = new SagaStarter(stores.sagas(), stores.definitions(), stores.arrivals());
+        this.starter = new SagaStarter(database.sagas(), database.definitions(), database.arrivals());
     }
 
     /** A fault, injected either before an exercise starts its sagas or while they run. */
@@ -261,7 +261,7 @@ final class DrillSagas implements DrillExercise.Restorable {
     }
 
     private SagaStatus status(SagaId saga) {
-        return stores.sagaAdmin().find(saga).map(SagaAdminStore.Row::status).orElseThrow();
+        return database.sagaAdmin().find(saga).map(SagaAdminStore.Row::status).orElseThrow();
     }
 
     private void awaitAll(List<SagaId> sagas) throws InterruptedException {
@@ -280,7 +280,7 @@ final class DrillSagas implements DrillExercise.Restorable {
         int retried = retryDeadLetters(sagas);
         awaitAll(sagas);
         if (retried > 0) {
-            long audited = stores.admin().auditLog(Long.MAX_VALUE, 1_000).stream()
+            long audited = database.admin().auditLog(Long.MAX_VALUE, 1_000).stream()
                     .filter(row -> row.action().equals("saga-retry"))
                     .count();
             results.check(
@@ -293,9 +293,9 @@ final class DrillSagas implements DrillExercise.Restorable {
 
     private int retryDeadLetters(List<SagaId> sagas) {
         int retried = 0;
-        for (SagaAdminStore.Letter letter : stores.sagaAdmin().deadLetters(true, 1_000)) {
+        for (SagaAdminStore.Letter letter : database.sagaAdmin().deadLetters(true, 1_000)) {
             if (sagas.contains(letter.saga())
-                    && stores.sagaAdmin().retry(letter.requestId(), DRILL, "the drill repaired " + letter.step())
+                    && database.sagaAdmin().retry(letter.requestId(), DRILL, "the drill repaired " + letter.step())
                             == SagaAdminStore.ActionResult.MADE) {
                 retried++;
             }

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.cli.drill.DrillResults.Invariant;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
@@ -30,16 +30,16 @@ final class DrillTasks {
     private static final Actor DRILL = new Actor("drill", "cli");
 
     private final DrillRig rig;
-    private final MySqlStores stores;
+    private final Database database;
     private final DrillResults results;
     private final Clock clock;
     private final String run;
     private int events;
 
     /** @param run makes event ids unique to this run */
-    DrillTasks(DrillRig rig, MySqlStores stores, DrillResults results, Clock clock, String run) {
+    DrillTasks(DrillRig rig, Database database, DrillResults results, Clock clock, String run) {
         this.rig = rig;
-        this.stores = stores;
+        this.database = database;
         this.results = results;
         this.clock = clock;
         this.run = run;
@@ -83,7 +83,7 @@ final class DrillTasks {
 
     private List<TaskRow> rows(String event) {
         try {
-            return stores.admin().list(TaskQuery.newest(10).ofEventId(event));
+            return database.admin().list(TaskQuery.newest(10).ofEventId(event));
         } catch (StoreException e) {
             return List.of();
         }
@@ -171,12 +171,12 @@ final class DrillTasks {
         for (String event : events) {
             for (TaskRow row : rows(event)) {
                 var change = new StateChange(row.id(), TaskStatus.FAILED, to, DRILL, reason);
-                if (stores.admin().change(change) instanceof ChangeResult.Made) {
+                if (database.admin().change(change) instanceof ChangeResult.Made) {
                     moved.add(row.id().toString());
                 }
             }
         }
-        long audited = stores.admin().auditLog(Long.MAX_VALUE, 1_000).stream()
+        long audited = database.admin().auditLog(Long.MAX_VALUE, 1_000).stream()
                 .filter(row ->
                         row.actor().name().equals(DRILL.name()) && row.reason().equals(reason))
                 .filter(row -> moved.contains(row.objectId()))

@@ -20,7 +20,7 @@ import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.ApiAccess.Response;
 import tallygate.gateway.cli.support.ApiAccess.Unreachable;
 import tallygate.gateway.cli.support.OfflineDatabase;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.Caller;
 import tallygate.gateway.json.PlainJson;
@@ -57,18 +57,13 @@ sealed interface ReconcileApi {
     /** The same routes in this process. */
     record Local(OfflineDatabase database, AdminRouter router) implements ReconcileApi {
         static Local of(OfflineDatabase database) {
-            MySqlStores stores = database.stores();
+            Database stores = database.stores();
             ReconciliationFactory factory = database.reconciliation();
             StatementService service = factory.statementService();
             List<AdminRoute> routes = new ArrayList<>(List.of(PaymentsApi.backfillRoute(factory.backfill())));
-            routes.addAll(new StatementsApi(
-                            service,
-                            stores.reconcile().statements(),
-                            stores.reconcile().fetches(),
-                            stores.reconcile().inquiries())
-                    .routes());
-            var moves = new DiscrepancyMoves(
-                    stores.discrepancies(), stores.reconcile().statements(), service, stores.sagaAdmin());
+            routes.addAll(
+                    new StatementsApi(service, stores.statements(), stores.fetches(), stores.inquiries()).routes());
+            var moves = new DiscrepancyMoves(stores.discrepancies(), stores.statements(), service, stores.sagaAdmin());
             routes.addAll(new DiscrepanciesApi(moves).routes());
             routes.addAll(factory.shopComparisons().routes());
             return new Local(database, new AdminRouter(routes));

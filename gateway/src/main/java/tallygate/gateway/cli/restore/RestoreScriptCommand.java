@@ -25,7 +25,7 @@ import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.FileErrors;
 import tallygate.gateway.cli.support.Terminal;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.jdbc.DatabaseSettings;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.runtime.StoreException;
@@ -134,7 +134,7 @@ public final class RestoreScriptCommand extends BaseCommand implements Callable<
     }
 
     private static void requireReplaceable(DatabaseSettings settings) throws RestoreException {
-        try (MySqlStores stores = MySqlStores.open(settings, System::nanoTime)) {
+        try (Database stores = Database.open(settings, System::nanoTime)) {
             for (Finding finding : stores.check(Clock.systemUTC())) {
                 if (OwnTables.isNameClash(finding)) {
                     throw new RestoreException("database.clash", finding.value());
@@ -147,7 +147,7 @@ public final class RestoreScriptCommand extends BaseCommand implements Callable<
         }
     }
 
-    private static List<String> runningNodes(MySqlStores stores) {
+    private static List<String> runningNodes(Database stores) {
         try {
             return stores.nodes().nodes().stream()
                     .filter(NodeStore.NodeRow::isAlive)

@@ -21,7 +21,7 @@ import tallygate.gateway.cli.support.DatabaseReport;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.StoredConflicts;
 import tallygate.gateway.cli.support.Terminal;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.schema.Finding;
 import tallygate.gateway.schema.OlderNodes;
@@ -43,15 +43,15 @@ final class DatabaseStartup {
     private static final Actor STARTER = new Actor("serve", "cli");
 
     private final Gateway gateway;
-    private final MySqlStores stores;
+    private final Database database;
     private final GatewayConfig config;
     private final Clock clock;
     private final boolean isPaused;
 
     /** @param isPaused pauses every route until an operator resumes it */
-    DatabaseStartup(Gateway gateway, MySqlStores stores, GatewayConfig config, Clock clock, boolean isPaused) {
+    DatabaseStartup(Gateway gateway, Database database, GatewayConfig config, Clock clock, boolean isPaused) {
         this.gateway = gateway;
-        this.stores = stores;
+        this.database = database;
         this.config = config;
         this.clock = clock;
         this.isPaused = isPaused;
@@ -79,7 +79,7 @@ final class DatabaseStartup {
     }
 
     private int open(CountDownLatch stopRequested, PrintWriter err) throws InterruptedException {
-        List<Finding> findings = DatabaseReport.check(stores, config, clock, Language.ENGLISH);
+        List<Finding> findings = DatabaseReport.check(database, config, clock, Language.ENGLISH);
         if (findings.stream().anyMatch(Finding::isReadOnly)) {
             // Normal during a failover. A service manager would not restart after a configuration error.
             throw new StoreException(
@@ -97,26 +97,27 @@ final class DatabaseStartup {
             return Exit.OK;
         }
         if (migrated.getAsInt() > 0) {
-            findings = DatabaseReport.check(stores, config, clock, Language.ENGLISH);
+            findings = DatabaseReport.check(database, config, clock, Language.ENGLISH);
             // Older nodes may have started a saga meanwhile.
             if (reportConflicts(err)) {
                 return Exit.CONFIG;
             }
         }
-        if (reportBlocking(findings, err) || reportBlocking(List.of(stores.probeCommit()), err)) {
+        if (reportBlocking(findings, err)
+                || reportBlocking(List.of(database.connections().probeCommit()), err)) {
             return Exit.CONFIG;
         }
         findings.stream()
                 .filter(finding -> finding.level() != Finding.Level.OK && !finding.isLossWindow())
                 .forEach(finding -> log.warn("{}", DatabaseReport.line(finding)));
-        Optional<String> fault = stores.vault().prepare();
+        Optional<String> fault = database.vault().prepare();
         if (fault.isPresent()) {
             return Terminal.fail(err, Exit.CONFIG, message("serve.payload-key", fault.get()));
         }
         reportLossWindow(findings);
         if (isPaused) {
             config.routes().keySet().forEach(this::pause);
-            stores.recordDowntime();
+            database.recordDowntime();
         }
         gateway.open();
         return Exit.OK;
@@ -127,7 +128,7 @@ final class DatabaseStartup {
         for (int waits = 0; ; waits++) {
             Duration pause = MIGRATION_PAUSE_STEP.multipliedBy(Math.min(waits + 1, MIGRATION_PAUSE_STEPS_MAX));
             try {
-                return OptionalInt.of(stores.migrate((_, _) -> {
+                return OptionalInt.of(database.connections().migrate((_, _) -> {
                     gateway.waitsForOlderNodes();
                     if (stopRequested.await(OlderNodes.POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
                         throw new CancellationException();
@@ -164,13 +165,13 @@ final class DatabaseStartup {
 
     /** @return whether the configuration contradicts what is stored */
     private boolean reportConflicts(PrintWriter err) {
-        List<String> conflicts = StoredConflicts.find(stores, config, clock.instant());
+        List<String> conflicts = StoredConflicts.find(database, config, clock.instant());
         conflicts.forEach(conflict -> err.println("tallygate: " + conflict));
         return !conflicts.isEmpty();
     }
 
     private void pause(String route) {
-        stores.lanes().pause(route, STARTER, "the gateway was started with --paused");
+        database.lanes().pause(route, STARTER, "the gateway was started with --paused");
         log.warn(
                 "event=LANE_PAUSED route={} paused by --paused; resume with `tallygate routes resume {} --reason …`",
                 route,

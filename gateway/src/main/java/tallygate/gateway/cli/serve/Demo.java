@@ -36,7 +36,7 @@ import tallygate.gateway.cli.support.KeyPairs;
 import tallygate.gateway.cli.support.Secrets;
 import tallygate.gateway.cli.support.StripeSigner;
 import tallygate.gateway.cli.support.Terminal;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.jdbc.DatabaseSettings;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.signature.PublicKeyAlgorithm;
@@ -247,7 +247,7 @@ final class Demo implements AutoCloseable {
      * @return the order whose checkout waits for its payment
      */
     Optional<String> playHistory(
-            URI callbacks, URI management, EndpointBindings bindings, MySqlStores stores, CountDownLatch stopRequested)
+            URI callbacks, URI management, EndpointBindings bindings, Database stores, CountDownLatch stopRequested)
             throws InterruptedException {
         out.println(Terminal.message("serve.demo-history"));
         out.flush();

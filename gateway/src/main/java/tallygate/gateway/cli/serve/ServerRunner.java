@@ -60,7 +60,7 @@ import tallygate.gateway.cli.support.StartProgress;
 import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.cli.warmup.WarmUp;
 import tallygate.gateway.cli.warmup.WarmUpPlan;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.embedded.DataDirLock;
 import tallygate.gateway.embedded.EmbeddedException;
 import tallygate.gateway.encryption.Compression;
@@ -223,8 +223,7 @@ final class ServerRunner {
                 .withOutbound(ClientOptionsLoader.load(loaded.config().outbound()));
         SecureRandom secure = new SecureRandom();
         String token = ManagementToken.of(loaded.config().dataDir(), secure);
-        MySqlStores stores =
-                MySqlStores.open(database.settings(), PrivacyFactory.keys(loaded.config()), System::nanoTime);
+        Database stores = Database.open(database.settings(), PrivacyFactory.keys(loaded.config()), System::nanoTime);
         Spans traces = loaded.config()
                 .tracing()
                 .map(tracing -> exporter(tracing, runtime))

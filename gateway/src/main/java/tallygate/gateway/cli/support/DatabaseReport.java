@@ -5,7 +5,7 @@ import java.util.List;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Mode;
 import tallygate.config.text.Language;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.schema.Finding;
 
 /** Runs the database checks and formats their findings. */
@@ -13,8 +13,8 @@ public final class DatabaseReport {
     private DatabaseReport() {}
 
     /** Runs the read-only checks and applies {@code database.accept-findings}. */
-    public static List<Finding> check(MySqlStores stores, GatewayConfig config, Clock clock, Language language) {
-        return stores.check(clock, language).stream()
+    public static List<Finding> check(Database database, GatewayConfig config, Clock clock, Language language) {
+        return database.check(clock, language).stream()
                 .map(finding -> finding.accepting(config.database().acceptedFindings()))
                 .toList();
     }

@@ -27,7 +27,7 @@ import tallygate.gateway.bootstrap.factory.PrivacyFactory;
 import tallygate.gateway.bootstrap.factory.ProviderLoader;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.confirm.CertificateCache;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.embedded.DataDirLock;
 import tallygate.gateway.jdbc.DatabaseSettings;
 import tallygate.gateway.node.NodeLease;
@@ -48,7 +48,7 @@ public final class OfflineDatabase implements AutoCloseable {
     /** Stops the embedded database, if one was started. */
     private final Runnable onClose;
 
-    private final MySqlStores stores;
+    private final Database stores;
     private Problems unavailable = new Problems();
     private @Nullable NodeLease lease;
     private @Nullable TaskIds ids;
@@ -58,7 +58,7 @@ public final class OfflineDatabase implements AutoCloseable {
         this.config = config;
         this.bindings = bindings;
         this.onClose = onClose;
-        this.stores = MySqlStores.open(settings.forCommand(), PrivacyFactory.keys(config), System::nanoTime);
+        this.stores = Database.open(settings.forCommand(), PrivacyFactory.keys(config), System::nanoTime);
     }
 
     /** What is wrong with the configuration, or the open database. */
@@ -99,7 +99,7 @@ public final class OfflineDatabase implements AutoCloseable {
         database.unavailable = unavailable;
         DatabaseSource.followPassword(loaded, database.stores);
         try {
-            database.stores.migrate();
+            database.stores.connections().migrate();
             Optional<String> fault = database.stores.vault().prepare();
             if (fault.isPresent()) {
                 database.close();
@@ -180,7 +180,7 @@ public final class OfflineDatabase implements AutoCloseable {
         return bindings;
     }
 
-    public MySqlStores stores() {
+    public Database stores() {
         return stores;
     }
 

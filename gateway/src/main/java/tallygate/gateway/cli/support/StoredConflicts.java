@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.config.GatewayConfig;
 import tallygate.gateway.bootstrap.factory.SagaDefinitionFactory;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 
 /** Compares a configuration with what the database holds. It writes nothing, and works before the schema is migrated. */
 public final class StoredConflicts {
@@ -18,13 +18,15 @@ public final class StoredConflicts {
     private StoredConflicts() {}
 
     /** The reasons why a node cannot start with this configuration, as messages. */
-    public static List<String> find(MySqlStores stores, GatewayConfig config, Instant now) {
-        List<String> conflicts = new ArrayList<>(SagaDefinitionFactory.changed(stores, config));
+    public static List<String> find(Database database, GatewayConfig config, Instant now) {
+        List<String> conflicts = new ArrayList<>(SagaDefinitionFactory.changed(database, config));
         if (!conflicts.isEmpty()) {
             conflicts.add(message("serve.saga-changed"));
         }
-        stores.checkPayloadKeys().ifPresent(fault -> conflicts.add(message("serve.payload-key", fault)));
-        var orphans = OrphanedAccounts.find(stores.accounts(), config.endpoints(), now);
+        database.connections()
+                .checkPayloadKeys()
+                .ifPresent(fault -> conflicts.add(message("serve.payload-key", fault)));
+        var orphans = OrphanedAccounts.find(database.accounts(), config.endpoints(), now);
         if (!orphans.renamed().isEmpty()) {
             conflicts.add(message("serve.orphaned-accounts", orphans.renamed()));
         }

@@ -28,7 +28,7 @@ import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.bootstrap.factory.ConfiguredAccounts;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.rendering.Raised;
 import tallygate.gateway.runtime.RuntimeContext;
@@ -53,11 +53,11 @@ class StatementFolderJobTest {
         alerts.clear();
     }
 
-    private void round(MySqlStores stores) throws Exception {
+    private void round(Database stores) throws Exception {
         round(stores, ", folder: \"" + folder + "\"");
     }
 
-    private void round(MySqlStores stores, String keys) throws Exception {
+    private void round(Database stores, String keys) throws Exception {
         Loading.Loaded loaded = (Loading.Loaded) GatewayConfig.parse("""
             mode: development
             endpoints: [{ name: shop, provider: stripe, secrets: ["whsec_c2VjcmV0c2VjcmV0c2VjcmV0"], route: orders }]
@@ -114,7 +114,7 @@ class StatementFolderJobTest {
                     "REPLACE INTO event_gap_mark (source, confirmed_until, configured_at, awaits_switch) VALUES"
                             + " ('shop', '1970-01-01', '2026-01-01', FALSE)");
         }
-        try (MySqlStores stores = database.open(MySqlStores::new)) {
+        try (Database stores = new Database(database.open())) {
             round(stores);
 
             assertThat(folder.resolve("taken/stripe_2026-05-02.csv")).exists();
@@ -124,7 +124,7 @@ class StatementFolderJobTest {
                     .contains("is not net 19.16");
             assertThat(folder.resolve("refused/nameless.csv.txt")).content().contains("has no statement day in it");
             assertThat(folder.resolve("stripe_2026-05-03.csv")).exists();
-            assertThat(stores.reconcile().statements().certificates(LocalDate.parse("2026-05-02")))
+            assertThat(stores.statements().certificates(LocalDate.parse("2026-05-02")))
                     .singleElement()
                     .satisfies(
                             certificate -> assertThat(certificate.isComplete()).isFalse());
@@ -138,7 +138,7 @@ class StatementFolderJobTest {
     @Test
     void alertsWhenAStatementIsLate() throws Exception {
         var database = TestDatabases.embedded();
-        try (MySqlStores stores = database.open(MySqlStores::new);
+        try (Database stores = new Database(database.open());
                 Connection connection = database.connect();
                 Statement sql = connection.createStatement()) {
             now = Instant.parse("2026-05-03T13:59:00Z");
@@ -159,7 +159,7 @@ class StatementFolderJobTest {
     @Test
     void aStatementThatIsFetchedByDefaultIsLateOnlyAfterOneHasCome() throws Exception {
         var database = TestDatabases.embedded();
-        try (MySqlStores stores = database.open(MySqlStores::new);
+        try (Database stores = new Database(database.open());
                 Connection connection = database.connect();
                 Statement sql = connection.createStatement()) {
             now = Instant.parse("2026-05-03T13:59:00Z");

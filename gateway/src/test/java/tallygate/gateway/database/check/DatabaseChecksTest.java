@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.jdbc.DatabaseSettings;
 import tallygate.gateway.jdbc.JdbcSession;
@@ -35,7 +35,7 @@ class DatabaseChecksTest {
     private final TestDatabases.TestDatabase database = TestDatabases.embedded();
 
     private static List<Finding> check(TestDatabases.TestDatabase database, InstantSource clock) {
-        try (MySqlStores stores = database.open(MySqlStores::new)) {
+        try (Database stores = new Database(database.open())) {
             return stores.check(clock);
         }
     }
@@ -117,7 +117,7 @@ class DatabaseChecksTest {
     void reportsServerErrorForWrongPassword() {
         DatabaseSettings own = database.settings();
         var wrong = new DatabaseSettings(own.url(), own.username(), "wrong", own.timeouts(), own.poolSize());
-        try (MySqlStores stores = MySqlStores.open(wrong, System::nanoTime)) {
+        try (Database stores = Database.open(wrong, System::nanoTime)) {
             assertThatThrownBy(() -> stores.check(Clock.systemUTC()))
                     .isInstanceOf(StoreException.class)
                     .hasMessageContaining("Access denied");

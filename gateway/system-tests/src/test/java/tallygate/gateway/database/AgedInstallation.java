@@ -273,7 +273,7 @@ public final class AgedInstallation {
         for (String id : List.of("old", "new")) {
             byte[] key = (id.equals("old") ? OLD_KEY : NEW_KEY).getBytes(StandardCharsets.US_ASCII);
             var wrapping = new WrappingKeys(Map.of(id, WrappingKeys.key(key)));
-            try (MySqlStores stores = MySqlStores.open(database.settings(), wrapping, System::nanoTime)) {
+            try (Database stores = Database.open(database.settings(), wrapping, System::nanoTime)) {
                 for (int month = 0; month < 6; month++) {
                     stores.vault().prepare();
                     sql.execute("UPDATE payload_key SET created_at = created_at - INTERVAL 1 MONTH");

@@ -36,7 +36,7 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 import tallygate.gateway.alert.LoggedAlerts;
 import tallygate.gateway.bootstrap.SagaModule;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.provider.AskableAccounts;
@@ -53,7 +53,7 @@ abstract class SagaQueueRig {
     static Optional<RabbitServer> server = Optional.empty();
 
     private final TestDatabases.TestDatabase database = TestDatabases.embedded();
-    private final MySqlStores stores = database.open(MySqlStores::new);
+    private final Database stores = new Database(database.open());
     final List<SagaModule> nodes = new ArrayList<>();
     private final List<Connection> consumers = new ArrayList<>();
     private String prefix;

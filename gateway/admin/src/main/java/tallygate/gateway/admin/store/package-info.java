@@ -1,4 +1,4 @@
-/** Creates the stores of operators, and joins those of the earlier modules. */
+/** The list of encrypted columns, which spans all modules. */
 @NullMarked
 package tallygate.gateway.admin.store;
 

@@ -10,11 +10,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
-import tallygate.gateway.database.AdminStoreRig;
+import tallygate.gateway.database.LedgerStoreRig;
 import tallygate.gateway.database.TestDatabases;
+import tallygate.gateway.discrepancy.store.MySqlDiscrepancyStore;
 import tallygate.gateway.jdbc.Codes;
+import tallygate.gateway.reconcile.store.OrderStore;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.SagaId;
+import tallygate.gateway.saga.sql.MySqlSagaStore;
 import tallygate.gateway.saga.store.NewSaga;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.Samples;
@@ -27,7 +30,7 @@ class AdminStoresTest {
     private static final Actor OPERATOR = new Actor("operator", "test");
 
     @AutoClose
-    private final AdminStoreRig rig = new AdminStoreRig(TestDatabases.embedded());
+    private final LedgerStoreRig rig = new LedgerStoreRig(TestDatabases.embedded());
 
     @Test
     void aSagaIsWorkUnlessItWaits() {
@@ -83,7 +86,7 @@ class AdminStoresTest {
         rig.execute("INSERT INTO saga_claim (saga_row, last_payment, currency, amount_minor) SELECT id, 0, 'EUR', 1200"
                 + " FROM saga_instance");
 
-        assertThat(rig.stores().reconcile().orders().sagaTotals(List.of("A", "B")))
+        assertThat(new OrderStore(rig.connections().pool(), _ -> Map.of()).sagaTotals(List.of("A", "B")))
                 .isEqualTo(Map.of("A", Map.of("EUR", 1200L)));
     }
 
@@ -95,7 +98,8 @@ class AdminStoresTest {
                 SagaDefinition.Lock.WAIT,
                 new byte[] {'{', '}'},
                 Optional.empty());
-        rig.stores().sagas().start(saga, Optional.empty());
+        new MySqlSagaStore(rig.connections().urgent(), rig.connections().cipher(), MySqlDiscrepancyStore.WRITER)
+                .start(saga, Optional.empty());
     }
 
     private TaskId held(String event) {

@@ -26,8 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.Sentence;
-import tallygate.gateway.admin.store.AdminStores;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.core.Connections;
+import tallygate.gateway.database.TestApprovals;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
@@ -37,6 +38,7 @@ import tallygate.gateway.operations.OperatorAction.AssignOrder;
 import tallygate.gateway.operations.OperatorAction.DeliverMissing;
 import tallygate.gateway.operations.OperatorAction.VoidEvent;
 import tallygate.gateway.payment.BookingContext;
+import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.payment.store.PaymentStore;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
@@ -130,11 +132,11 @@ class MonthEndTest extends ReconcileRig {
     }
 
     @AutoClose
-    private AdminStores operators;
+    private Connections operators;
 
     @BeforeAll
     void openOperatorsStores() {
-        operators = rig().database().open(AdminStores::new);
+        operators = rig().database().open();
     }
 
     @Test
@@ -192,10 +194,7 @@ class MonthEndTest extends ReconcileRig {
                 .extracting(Payout::status)
                 .containsExactly(Payout.Status.UNCHECKED);
 
-        rig().stores()
-                .reconcile()
-                .reconciliation()
-                .reports()
+        stores().reports()
                 .enterBankAmount(
                         "shop",
                         new PayoutRecord("po_1", "EUR", Optional.empty(), "", false),
@@ -206,11 +205,7 @@ class MonthEndTest extends ReconcileRig {
                 .extracting(Payout::status)
                 .containsExactly(Payout.Status.UNCHECKED);
 
-        rig().stores()
-                .reconcile()
-                .reconciliation()
-                .reports()
-                .savePayouts("shop", List.of(new PayoutRecord("po_1", "EUR", Optional.empty(), "", true)));
+        stores().reports().savePayouts("shop", List.of(new PayoutRecord("po_1", "EUR", Optional.empty(), "", true)));
         PeriodReport report = close(reconciliation(), STRIPE, content);
         assertThat(report.isComplete()).isFalse();
         assertThat(report.payouts().getLast().sentence().english())
@@ -248,7 +243,7 @@ class MonthEndTest extends ReconcileRig {
         Account manual = account(ProviderFormat.STRIPE, Account.RecoveryMode.NEVER);
         close(reconciliation(), manual, HEADER + charge(1));
         long id = rig().number("SELECT id FROM discrepancy WHERE kind = 'callback-missing'");
-        ApprovalStore approvals = operators.approvals();
+        ApprovalStore approvals = TestApprovals.required(operators);
         long request = approvals.request(
                 new DeliverMissing(id, 1100, Sentence.verbatim("deliver")), new Actor("fin", "test"), "paid");
         reconciliation().run(manual, MONTH, false, Progress.NONE);
@@ -345,10 +340,7 @@ class MonthEndTest extends ReconcileRig {
         String header = isPayPal
                 ? "Date,Time,Time Zone,Currency,Description,Gross,Fee,Net,Balance,Transaction ID,Reference Txn ID\n"
                 : HEADER;
-        rig().stores()
-                .reconcile()
-                .reconciliation()
-                .reports()
+        stores().reports()
                 .saveBalances(
                         "shop",
                         0,
@@ -462,10 +454,7 @@ class MonthEndTest extends ReconcileRig {
     }
 
     private PeriodReport report(Account account) {
-        return new PeriodReports(
-                        rig().stores().reconcile().reconciliation(),
-                        rig().stores().ledger())
-                .refresh(account, MONTH);
+        return new PeriodReports(stores(), new LedgerStore(rig().connections().pool())).refresh(account, MONTH);
     }
 
     private TaskId carrier(String effect) {
@@ -474,13 +463,13 @@ class MonthEndTest extends ReconcileRig {
 
     /** Books an operator's corrections and delivers them. */
     private void bookCorrections() {
-        PaymentStore payments = rig().stores().payments(BookingContext.NONE, ids::next);
+        PaymentStore payments = rig().payments(BookingContext.NONE, ids::next);
         payments.book(payments.due(Duration.ofDays(1)));
         rig().execute("UPDATE async_task SET status = 2 WHERE status = 0");
     }
 
     private void voidEvent(TaskId task) {
-        operators.approvals(false).request(new VoidEvent(task), OPERATOR, "forged");
+        TestApprovals.off(operators).request(new VoidEvent(task), OPERATOR, "forged");
         bookCorrections();
     }
 
@@ -540,7 +529,7 @@ class MonthEndTest extends ReconcileRig {
         assertThat(rig().number("SELECT SUM(delta_minor) FROM ledger_entry WHERE order_id = 'A-3'"))
                 .isZero();
 
-        operators.approvals(false).request(new OperatorAction.UndoVoid(event), OPERATOR, "it was genuine");
+        TestApprovals.off(operators).request(new OperatorAction.UndoVoid(event), OPERATOR, "it was genuine");
         bookCorrections();
 
         assertThat(closeMonth().days())
@@ -554,23 +543,23 @@ class MonthEndTest extends ReconcileRig {
     @Test
     void aPaymentThatWasMovedToAnotherOrderStillMatches() throws Exception {
         bookTheMonth();
-        operators.approvals(false).request(new AssignOrder(carrier("paid:pi_1"), "B-1"), OPERATOR, "wrong order");
+        TestApprovals.off(operators).request(new AssignOrder(carrier("paid:pi_1"), "B-1"), OPERATOR, "wrong order");
         bookCorrections();
 
         assertThat(closeMonth().isComplete()).isTrue();
-        assertThat(rig().stores().reconcile().statements().byOrders("shop", List.of("A-1", "B-1")))
+        assertThat(new MySqlStatementStore(rig().connections().pool()).byOrders("shop", List.of("A-1", "B-1")))
                 .containsOnlyKeys("B-1")
                 .extractingByKey("B-1", list(LocalPayment.class))
                 .map(LocalPayment::effect)
                 .containsExactly("paid:pi_1", "refunded:re_1");
-        assertThat(rig().stores().reconcile().orders().elsewhere("other", List.of("A-1", "B-1")))
+        assertThat(new OrderStore(rig().connections().pool(), _ -> Map.of()).elsewhere("other", List.of("A-1", "B-1")))
                 .containsOnlyKeys("B-1");
     }
 
     @Test
     void aCorrectionWhoseDeliveryFailedKeepsItsDayOpen() throws Exception {
         bookTheMonth();
-        operators.approvals(false).request(new AssignOrder(carrier("paid:pi_3"), "B-3"), OPERATOR, "wrong order");
+        TestApprovals.off(operators).request(new AssignOrder(carrier("paid:pi_3"), "B-3"), OPERATOR, "wrong order");
         bookCorrections();
         rig().execute("UPDATE async_task SET status = 3 WHERE biz_id = 'B-3' AND effect_key LIKE '%-correction-2'");
 
@@ -625,7 +614,7 @@ class MonthEndTest extends ReconcileRig {
                 HEADER + String.join("", rows) + rows.get(repeated).replace("txn_", "txn_x"));
         assertThat(discrepancies()).singleElement().asString().startsWith("contradiction");
 
-        DiscrepancyStore store = rig().stores().reconcile().reconciliation().discrepancies();
+        DiscrepancyStore store = stores().discrepancies();
         store.list(DiscrepancyQuery.unsettled(1))
                 .forEach(row ->
                         store.move(row.id(), row.version(), new DiscrepancyMove.Resolve("listed twice"), OPERATOR));

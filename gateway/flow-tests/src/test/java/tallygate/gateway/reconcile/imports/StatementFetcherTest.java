@@ -43,7 +43,7 @@ import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.bootstrap.jobs.StatementFolderJob;
 import tallygate.gateway.cli.TestCommands;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.reconcile.recovery.ProviderApi;
 import tallygate.gateway.reconcile.run.ReconciliationNotifier;
@@ -68,7 +68,7 @@ class StatementFetcherTest {
 
     private final ProviderApi stripe = new ProviderApi();
     private final TestDatabases.TestDatabase database = TestDatabases.embedded();
-    private final MySqlStores stores = database.open(MySqlStores::new);
+    private final Database stores = new Database(database.open());
     private final List<String> alerts = new ArrayList<>();
     private String format = "stripe";
     private String watched = "";
@@ -178,7 +178,7 @@ class StatementFetcherTest {
     }
 
     private Optional<FetchStore.View> find(FetchStore.Item item) {
-        return stores.reconcile().fetches().ofDay(DAY).stream()
+        return stores.fetches().ofDay(DAY).stream()
                 .filter(view -> view.item().equals(item))
                 .findFirst();
     }
@@ -207,10 +207,10 @@ class StatementFetcherTest {
                 .filteredOn(RUNS::equals)
                 .as("ordered once a day")
                 .hasSize(2);
-        assertThat(stores.reconcile().statements().files("shop", DAY))
+        assertThat(stores.statements().files("shop", DAY))
                 .singleElement()
                 .satisfies(file -> assertThat(file.isImported()).isTrue());
-        assertThat(stores.reconcile().statements().certificates(DAY)).hasSize(1);
+        assertThat(stores.statements().certificates(DAY)).hasSize(1);
         assertThat(stores.discrepancies().counts())
                 .extracting(count -> count.kind())
                 .containsExactly("callback-missing");
@@ -248,10 +248,10 @@ class StatementFetcherTest {
             due();
         }
 
-        assertThat(stores.reconcile().fetches().ofDay(DAY))
+        assertThat(stores.fetches().ofDay(DAY))
                 .hasSize(4)
                 .allMatch(fetch -> fetch.state().equals("taken"));
-        assertThat(stores.reconcile().statements().rows("shop", DAY, 0, 0, 10))
+        assertThat(stores.statements().rows("shop", DAY, 0, 0, 10))
                 .extracting(stored -> stored.row().ids().order())
                 .containsExactly("A-1", "A-2");
     }
@@ -293,7 +293,7 @@ class StatementFetcherTest {
         }
 
         for (LocalDate day : List.of(DAY.minusDays(1), DAY)) {
-            assertThat(stores.reconcile().statements().files("shop", day))
+            assertThat(stores.statements().files("shop", day))
                     .filteredOn(file -> file.coversDay())
                     .extracting(file -> file.format() + " " + file.rowsNew())
                     .containsExactly("wechat 0", day.equals(DAY) ? "wechat-fund 1" : "wechat-fund 0");
@@ -301,7 +301,7 @@ class StatementFetcherTest {
     }
 
     private List<LocalDate> queuedDays() {
-        return stores.reconcile().fetches().wanted("shop").stream()
+        return stores.fetches().wanted("shop").stream()
                 .map(view -> view.item().day())
                 .toList();
     }
@@ -424,7 +424,7 @@ class StatementFetcherTest {
         assertThat(seen().state()).isEqualTo("wanted");
         assertThat(seen().detail().english()).contains("is not net 19.16");
         assertThat(alerts).anyMatch(alert -> alert.startsWith("statement-refused"));
-        assertThat(stores.reconcile().statements().files("shop", DAY)).isEmpty();
+        assertThat(stores.statements().files("shop", DAY)).isEmpty();
         due();
         stripe.knows("/v1/files/1/contents", 200, CSV);
         round();
@@ -435,7 +435,7 @@ class StatementFetcherTest {
 
     @Test
     void theAlertOutlastsARestartAndTheDownloadOfAnotherDay() throws Exception {
-        stores.reconcile().fetches().enqueue(new FetchStore.Item("shop", DAY.minusDays(1), ""));
+        stores.fetches().enqueue(new FetchStore.Item("shop", DAY.minusDays(1), ""));
         stripe.knows(RUNS, 401, "{}");
         factory().fetcher().fetchDue(accounts().feeds());
         alerts.clear();
@@ -483,8 +483,8 @@ class StatementFetcherTest {
     void onlyARunOfItsOwnDayEndsTheAlertForTooManyDiscrepancies() {
         var manager = new AlertManager(new LoggedAlerts(), InstantSource.system(), () -> 0, new SimpleMeterRegistry());
         var notifier = new ReconciliationNotifier(
-                stores.reconcile().inquiries(),
-                stores.reconcile().reconciliation().reports(),
+                stores.inquiries(),
+                stores.reconciliation().reports(),
                 manager,
                 () -> {
                     throw new AssertionError("no inquiry is scheduled");
@@ -524,9 +524,8 @@ class StatementFetcherTest {
 
     @Test
     void skipsLeasedAndAlreadyImportedStatements() throws Exception {
-        stores.reconcile().fetches().enqueue(ITEM);
-        FetchStore.Leased slow = stores.reconcile()
-                .fetches()
+        stores.fetches().enqueue(ITEM);
+        FetchStore.Leased slow = stores.fetches()
                 .leaseDue(List.of("shop"), java.time.Duration.ofHours(1))
                 .orElseThrow();
         made("succeeded");
@@ -535,7 +534,7 @@ class StatementFetcherTest {
         due();
         round();
         assertThat(seen().state()).isEqualTo("taken");
-        assertThat(stores.reconcile().fetches().end(slow, FetchStore.Outcome.GIVEN_UP, Sentence.verbatim("late")))
+        assertThat(stores.fetches().end(slow, FetchStore.Outcome.GIVEN_UP, Sentence.verbatim("late")))
                 .isFalse();
         change("DELETE FROM statement_fetch");
         assertThat(round()).isFalse();

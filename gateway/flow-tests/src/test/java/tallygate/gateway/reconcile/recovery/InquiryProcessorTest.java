@@ -26,7 +26,7 @@ import tallygate.config.Loading;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
@@ -43,7 +43,7 @@ class InquiryProcessorTest {
     private final Instant created = Instant.now();
     private final ProviderApi stripe = new ProviderApi();
     private final TestDatabases.TestDatabase database = TestDatabases.embedded();
-    private final MySqlStores stores = database.open(MySqlStores::new);
+    private final Database stores = new Database(database.open());
 
     @BeforeEach
     void empty() {
@@ -233,7 +233,7 @@ class InquiryProcessorTest {
                 .open(DiscrepancyFinding.of("bank-miss", "shop", "paid:pi_1", "bills", "3 bills")
                         .aboutOrder("PG-1")
                         .withOurs(OptionalLong.of(8_800), "EUR"));
-        stores.reconcile().inquiries().open(missed(), Duration.ZERO, Duration.ofDays(30));
+        stores.inquiries().open(missed(), Duration.ZERO, Duration.ofDays(30));
     }
 
     @Test
@@ -274,19 +274,18 @@ class InquiryProcessorTest {
         int version = stores.discrepancies().find(id).orElseThrow().version();
         stores.discrepancies()
                 .move(id, version, new DiscrepancyMove.Resolve("booked by hand"), new Actor("ann", "test"));
-        stores.reconcile().inquiries().open(inquiry, Duration.ZERO, Duration.ofDays(1));
+        stores.inquiries().open(inquiry, Duration.ZERO, Duration.ofDays(1));
         stripeSays("succeeded");
 
         round();
 
         assertThat(text("SELECT COUNT(*) FROM async_task")).isEqualTo("0");
-        assertThat(stores.reconcile().inquiries().countOpen()).isZero();
+        assertThat(stores.inquiries().countOpen()).isZero();
     }
 
     @Test
     void doesNotRecoverADifferentAmount() throws Exception {
-        stores.reconcile()
-                .inquiries()
+        stores.inquiries()
                 .open(
                         new Inquiry(
                                 "shop",
@@ -308,27 +307,22 @@ class InquiryProcessorTest {
 
     @Test
     void rejectsAResponseAfterTheLeaseIsLost() {
-        stores.reconcile().inquiries().open(missed(), Duration.ZERO, Duration.ofDays(30));
-        InquiryStore.Leased slow = stores.reconcile()
-                .inquiries()
-                .leaseDue(10, Duration.ofMinutes(1))
-                .getFirst();
-        assertThat(stores.reconcile().inquiries().leaseDue(10, Duration.ofMinutes(1)))
-                .isEmpty();
+        stores.inquiries().open(missed(), Duration.ZERO, Duration.ofDays(30));
+        InquiryStore.Leased slow =
+                stores.inquiries().leaseDue(10, Duration.ofMinutes(1)).getFirst();
+        assertThat(stores.inquiries().leaseDue(10, Duration.ofMinutes(1))).isEmpty();
         due();
-        InquiryStore.Leased other = stores.reconcile()
-                .inquiries()
-                .leaseDue(10, Duration.ofMinutes(1))
-                .getFirst();
-        assertThat(stores.reconcile().inquiries().end(slow, InquiryStore.Outcome.ANSWERED, "paid", ""))
+        InquiryStore.Leased other =
+                stores.inquiries().leaseDue(10, Duration.ofMinutes(1)).getFirst();
+        assertThat(stores.inquiries().end(slow, InquiryStore.Outcome.ANSWERED, "paid", ""))
                 .isFalse();
-        assertThat(stores.reconcile().inquiries().reschedule(slow, Duration.ofDays(9), "x", ""))
+        assertThat(stores.inquiries().reschedule(slow, Duration.ofDays(9), "x", ""))
                 .isFalse();
-        assertThat(stores.reconcile().inquiries().end(other, InquiryStore.Outcome.ANSWERED, "paid", ""))
+        assertThat(stores.inquiries().end(other, InquiryStore.Outcome.ANSWERED, "paid", ""))
                 .isTrue();
-        assertThat(stores.reconcile().inquiries().open(missed(), Duration.ZERO, Duration.ofDays(30)))
+        assertThat(stores.inquiries().open(missed(), Duration.ZERO, Duration.ofDays(30)))
                 .as("what was answered is not asked again")
                 .isFalse();
-        assertThat(stores.reconcile().inquiries().countOpen()).isZero();
+        assertThat(stores.inquiries().countOpen()).isZero();
     }
 }

@@ -190,7 +190,7 @@ class FailedPaymentFlowTest {
                 .isEmpty();
         assertThat(gateway.column("SELECT CONCAT(kind, ' ', reference) FROM discrepancy"))
                 .isEmpty();
-        assertThat(gateway.stores().reconcile().inquiries().countOpen()).isZero();
+        assertThat(gateway.stores().inquiries().countOpen()).isZero();
         assertThat(gateway.receiver().requests("/plugin")).hasSize(sent);
         assertThat(gateway.receiver().requests("/books"))
                 .filteredOn(request -> request.json().path("eventId").asText().equals("pi_lost:" + failed))

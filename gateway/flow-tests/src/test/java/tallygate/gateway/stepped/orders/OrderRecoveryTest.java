@@ -203,7 +203,6 @@ class OrderRecoveryTest {
             String id = provider.trades.get(order).id();
             shop.gateway
                     .stores()
-                    .reconcile()
                     .inquiries()
                     .open(
                             new Inquiry(

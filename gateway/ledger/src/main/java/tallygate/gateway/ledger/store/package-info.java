@@ -1,4 +1,4 @@
-/** Creates the ledger's stores. */
+/** What the ledger adds to the core's SQL: its status numbers, and its steps in the core's transactions. */
 @NullMarked
 package tallygate.gateway.ledger.store;
 

@@ -16,6 +16,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.database.LedgerStoreRig;
+import tallygate.gateway.discrepancy.store.MySqlDiscrepancyStore;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.EventFixture;
 import tallygate.gateway.task.LastOutcome;
@@ -42,8 +43,8 @@ public abstract class BookingRig<R extends LedgerStoreRig> {
 
     protected BookingRig(R rig) {
         this.rig = rig;
-        this.intake = rig.stores().webhookIntake("writer", rig.ids()::next);
-        this.payments = rig.stores().payments(BookingContext.NONE, rig.ids()::next);
+        this.intake = rig.connections().webhookIntake("writer", rig.ids()::next);
+        this.payments = rig.payments(BookingContext.NONE, rig.ids()::next);
     }
 
     @BeforeEach
@@ -54,7 +55,8 @@ public abstract class BookingRig<R extends LedgerStoreRig> {
 
     @AfterEach
     void theLedgerAddsUp() {
-        assertThat(LedgerDifferences.in(rig.stores().ledgerCheck())).isEmpty();
+        assertThat(LedgerDifferences.in(new LedgerCheckStore(rig.connections().pool(), MySqlDiscrepancyStore.WRITER)))
+                .isEmpty();
     }
 
     @AfterAll

@@ -137,8 +137,9 @@ class BookingTest extends BookingRig<LedgerStoreRig> {
         book(event("paid", "paid:pay_1", 100).order("A"));
         deliverAll();
         String intact = new String(
-                PaymentCodec.encode(
-                        rig.stores().ledger().payments("shop", List.of("pay_1")).get("pay_1")),
+                PaymentCodec.encode(new LedgerStore(rig.connections().pool())
+                        .payments("shop", List.of("pay_1"))
+                        .get("pay_1")),
                 StandardCharsets.UTF_8);
         rig.execute("UPDATE payment SET state = '{\"facts\": 7}'");
         TaskId refund = store(event("refund", "refunded:1", 10)).id();
@@ -165,7 +166,7 @@ class BookingTest extends BookingRig<LedgerStoreRig> {
         book(event("intent", "paid:pay_1", 100).order("A"));
 
         assertThat(deliverAll()).containsExactly("100 on A");
-        assertThat(rig.stores().ledger().ofOrder("customer"))
+        assertThat(new LedgerStore(rig.connections().pool()).ofOrder("customer"))
                 .extracting(LedgerRow::delivery)
                 .containsExactly(LedgerRow.Delivery.NONE, LedgerRow.Delivery.NONE);
         assertThat(rig.number("SELECT COUNT(*) FROM async_task WHERE effect_key = 'shop:paid:pay_1' AND status = 4"))
@@ -207,7 +208,7 @@ class BookingTest extends BookingRig<LedgerStoreRig> {
         book(event("sibling", "paid:pay_1", 100));
 
         assertThat(deliverAll()).isEmpty();
-        assertThat(rig.stores().ledger().ofOrder("A"))
+        assertThat(new LedgerStore(rig.connections().pool()).ofOrder("A"))
                 .extracting(LedgerRow::delivery)
                 .containsExactly(LedgerRow.Delivery.RESOLVED);
     }

@@ -23,6 +23,7 @@ import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
+import tallygate.gateway.discrepancy.store.MySqlDiscrepancyStore;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.EventFixture;
 import tallygate.gateway.payment.plan.LedgerFindings;
@@ -38,7 +39,7 @@ import tallygate.gateway.task.routing.EventRouting;
 class EarlierHandBookingsTest {
     private static final Actor PERSON = new Actor("finance", "test");
     private final LedgerStoreRig rig = new LedgerStoreRig(TestDatabases.embedded());
-    private final PaymentStore payments = rig.stores().payments(BookingContext.NONE, rig.ids()::next);
+    private final PaymentStore payments = rig.payments(BookingContext.NONE, rig.ids()::next);
 
     @BeforeEach
     void load() throws IOException {
@@ -52,7 +53,9 @@ class EarlierHandBookingsTest {
     @AfterEach
     void theLedgerAddsUp() {
         try (rig) {
-            assertThat(LedgerDifferences.in(rig.stores().ledgerCheck())).isEmpty();
+            assertThat(LedgerDifferences.in(
+                            new LedgerCheckStore(rig.connections().pool(), MySqlDiscrepancyStore.WRITER)))
+                    .isEmpty();
         }
     }
 
@@ -128,8 +131,7 @@ class EarlierHandBookingsTest {
                 .findFirst()
                 .orElseThrow();
         if (isSame) {
-            rig.stores()
-                    .discrepancies()
+            rig.discrepancies()
                     .move(question.id(), question.version(), new DiscrepancyMove.Resolve("the same"), PERSON);
         } else {
             rig.admin().release(new TaskId(question.finding().task().orElseThrow()), PERSON, "another");
@@ -142,7 +144,7 @@ class EarlierHandBookingsTest {
     }
 
     private List<DiscrepancyRow> questions() {
-        return rig.stores().discrepancies().list(DiscrepancyQuery.unsettled(10)).stream()
+        return rig.discrepancies().list(DiscrepancyQuery.unsettled(10)).stream()
                 .filter(row -> row.finding().kind().equals(LedgerFindings.BOOKED_BY_HAND))
                 .toList();
     }

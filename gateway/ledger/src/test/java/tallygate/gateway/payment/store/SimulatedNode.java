@@ -70,7 +70,7 @@ final class SimulatedNode implements HandOver {
 
     SimulatedNode(LedgerStoreRig rig, PaymentStore payments, Function<String, SimulatedReceiver> receivers) {
         this.rig = rig;
-        this.intake = rig.stores().shopIntake(rig.ids()::next);
+        this.intake = rig.connections().shopIntake(rig.ids()::next);
         this.payments = payments;
         this.receivers = receivers;
         this.booker = newBooker();

@@ -59,7 +59,7 @@ class DiscrepancyStoreTest {
     }
 
     private DiscrepancyStore store() {
-        return rig().stores().discrepancies();
+        return rig().discrepancies();
     }
 
     private static DiscrepancyFinding finding(long theirs) {
@@ -104,7 +104,7 @@ class DiscrepancyStoreTest {
         assertThat(leased.owner()).isEqualTo("anne");
         assertThat(settled.status()).isEqualTo(DiscrepancyStatus.RESOLVED);
         assertThat(settled.resolvedBy()).isEqualTo("anne");
-        assertThat(rig().stores().admin().auditLog(Long.MAX_VALUE, 10))
+        assertThat(rig().admin().auditLog(Long.MAX_VALUE, 10))
                 .extracting(
                         audit -> audit.action() + " " + audit.before() + " > " + audit.after() + " " + audit.reason())
                 .containsExactly(

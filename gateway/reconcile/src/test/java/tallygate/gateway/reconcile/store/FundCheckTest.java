@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
+import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Progress;
 import tallygate.gateway.reconcile.SampleAccounts;
@@ -83,8 +84,7 @@ class FundCheckTest extends ReconcileRig {
         run();
 
         Settled settled = new PeriodReports(
-                        rig().stores().reconcile().reconciliation(),
-                        rig().stores().ledger())
+                        stores(), new LedgerStore(rig().connections().pool()))
                 .refresh(account(Account.RecoveryMode.NEVER), Period.of(DAY))
                 .settled()
                 .getFirst();
@@ -146,9 +146,7 @@ class FundCheckTest extends ReconcileRig {
     private Settled reconciled(Period days) throws Exception {
         Account account = account(Account.RecoveryMode.NEVER);
         reconciliation().run(account, days, false, Progress.NONE);
-        return new PeriodReports(
-                        rig().stores().reconcile().reconciliation(),
-                        rig().stores().ledger())
+        return new PeriodReports(stores(), new LedgerStore(rig().connections().pool()))
                 .refresh(account, days)
                 .settled()
                 .getFirst();
@@ -249,8 +247,8 @@ class FundCheckTest extends ReconcileRig {
         run();
         run(DAY.plusDays(2), Account.RecoveryMode.NEVER);
         Account account = account(Account.RecoveryMode.NEVER);
-        var reports = new PeriodReports(
-                rig().stores().reconcile().reconciliation(), rig().stores().ledger());
+        var reports =
+                new PeriodReports(stores(), new LedgerStore(rig().connections().pool()));
         var arrived = new PayoutRecord("F4", "CNY", Optional.of(DAY.plusMonths(1)), "", false);
         reports.store().enterBankAmount(account.source(), arrived, 100, new Actor("finance", "test"));
 
@@ -317,7 +315,7 @@ class FundCheckTest extends ReconcileRig {
                 withdrawal("02 13:00:00", "F4", "3.00 89.00"));
         fund(DAY, rows, "3", "0", "0.00", "3", "6.00");
         run();
-        assertThat(rig().stores().discrepancies().list(DiscrepancyQuery.unsettled(10)))
+        assertThat(rig().discrepancies().list(DiscrepancyQuery.unsettled(10)))
                 .singleElement()
                 .satisfies(row -> {
                     assertThat(row.finding().kind()).isEqualTo("fund-balance");
@@ -347,8 +345,8 @@ class FundCheckTest extends ReconcileRig {
         fund(DAY, List.of(PAID, FEE, transfer, withdrawal), "4", "1", "88.00", "3", "1007.06");
         run();
 
-        var reports = new PeriodReports(
-                rig().stores().reconcile().reconciliation(), rig().stores().ledger());
+        var reports =
+                new PeriodReports(stores(), new LedgerStore(rig().connections().pool()));
         Account account = account(Account.RecoveryMode.NEVER);
         assertThat(Journal.of(reports.refresh(account, Period.of(DAY)).settled().getFirst(), DAY))
                 .map(line -> (line.role() + " " + line.debit() + " " + line.payout()).strip())

@@ -28,13 +28,14 @@ import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.Webhooks;
 import tallygate.gateway.audit.Actor;
-import tallygate.gateway.database.ReconcileStoreRig;
+import tallygate.gateway.database.LedgerStoreRig;
 import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.SampleAccounts;
 import tallygate.gateway.reconcile.recovery.Backfill;
 import tallygate.gateway.reconcile.recovery.GapCheck;
 import tallygate.gateway.reconcile.recovery.GapCheck.Checked;
+import tallygate.gateway.reconcile.recovery.MySqlGapStore;
 import tallygate.gateway.reconcile.recovery.ProviderClients;
 import tallygate.gateway.reconcile.recovery.Recovery;
 import tallygate.gateway.task.TaskIds;
@@ -49,32 +50,32 @@ class GapCheckTest {
     private static final Account.Target TARGET = SampleAccounts.target("shop", "stripe");
 
     private final TaskIds ids = new TaskIds(11, 0, Clock.systemUTC());
-    private Optional<ReconcileStoreRig> opened = Optional.empty();
+    private Optional<LedgerStoreRig> opened = Optional.empty();
     private Provider provider = new Provider();
 
     @BeforeAll
     void open() {
-        opened = Optional.of(new ReconcileStoreRig(TestDatabases.embedded()));
+        opened = Optional.of(new LedgerStoreRig(TestDatabases.embedded()));
     }
 
     @BeforeEach
     void empty() {
         rig().empty();
-        rig().stores().reconcile().gaps().register("acc");
+        new MySqlGapStore(rig().connections().pool()).register("acc");
         configuredAt("2026-01-01 00:00:00");
         provider = new Provider();
     }
 
     @AfterAll
     void close() {
-        opened.ifPresent(ReconcileStoreRig::close);
+        opened.ifPresent(LedgerStoreRig::close);
     }
 
     private void configuredAt(String time) {
         rig().execute("UPDATE event_gap_mark SET awaits_switch = FALSE, configured_at = '" + time + "'");
     }
 
-    private ReconcileStoreRig rig() {
+    private LedgerStoreRig rig() {
         return opened.orElseThrow();
     }
 
@@ -183,9 +184,13 @@ class GapCheckTest {
     private GapCheck gapCheck(Instant now) {
         Clock clock = Clock.fixed(now, ZoneOffset.UTC);
         Recovery recovery = new Recovery(
-                rig().stores().intake("gap", ids::next), ids::next, Duration.ofDays(400), clock, (_, _, _) -> false);
+                LedgerStoreRig.intake(rig().connections(), "gap", ids::next),
+                ids::next,
+                Duration.ofDays(400),
+                clock,
+                (_, _, _) -> false);
         return new GapCheck(
-                rig().stores().reconcile().gaps(), recovery, rig().stores().discrepancies(), provider, clock);
+                new MySqlGapStore(rig().connections().pool()), recovery, rig().discrepancies(), provider, clock);
     }
 
     private void stored(String event) {
@@ -283,7 +288,7 @@ class GapCheckTest {
     @Test
     void afterFailoverIgnoresALeaseAndComparesUpToNow() throws Exception {
         check(NOW.minus(Duration.ofHours(3)), false);
-        assertThat(rig().stores().reconcile().gaps().lease("acc", Duration.ofMinutes(10)))
+        assertThat(new MySqlGapStore(rig().connections().pool()).lease("acc", Duration.ofMinutes(10)))
                 .isPresent();
 
         assertThat(check(NOW, true)).isInstanceOf(Checked.Complete.class);
@@ -292,7 +297,7 @@ class GapCheckTest {
 
     @Test
     void twoNodesDoNotCompareOneAccountAtOnce() throws Exception {
-        assertThat(rig().stores().reconcile().gaps().lease("acc", Duration.ofMinutes(10)))
+        assertThat(new MySqlGapStore(rig().connections().pool()).lease("acc", Duration.ofMinutes(10)))
                 .isPresent();
 
         assertThat(check(NOW, false)).isInstanceOf(Checked.Skipped.class);
@@ -341,7 +346,8 @@ class GapCheckTest {
         provider.made("customer.created", "2026-05-02T11:00:00Z");
         provider.made("customer.deleted", "2026-05-02T11:00:00Z");
         check(NOW, false);
-        assertThat(rig().stores().reconcile().gaps().known("acc", Set.of("customer.created", "customer.deleted")))
+        assertThat(new MySqlGapStore(rig().connections().pool())
+                        .known("acc", Set.of("customer.created", "customer.deleted")))
                 .containsExactly("customer.deleted");
     }
 
@@ -384,7 +390,7 @@ class GapCheckTest {
 
     @Test
     void aRenamedAccountKeepsItsOpening() {
-        assertThat(rig().stores().reconcile().gaps().openedAt("renamed", List.of("acc", "unknown")))
+        assertThat(new MySqlGapStore(rig().connections().pool()).openedAt("renamed", List.of("acc", "unknown")))
                 .isEqualTo("2026-01-01T00:00:00Z");
     }
 }

@@ -26,6 +26,7 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Money;
+import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.CompletenessCertificate;
@@ -449,8 +450,7 @@ class MonthPropertyTest extends ReconcileRig {
     }
 
     private PeriodReports reports() {
-        return new PeriodReports(
-                rig().stores().reconcile().reconciliation(), rig().stores().ledger());
+        return new PeriodReports(stores(), new LedgerStore(rig().connections().pool()));
     }
 
     private static Account account(SeededMonth month) {

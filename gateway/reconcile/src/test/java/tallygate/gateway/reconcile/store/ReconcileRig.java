@@ -31,17 +31,20 @@ import tallygate.callback.Sentence;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
-import tallygate.gateway.database.ReconcileStoreRig;
+import tallygate.gateway.database.LedgerStoreRig;
 import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.ingest.RecordingAlerts;
+import tallygate.gateway.jdbc.Transactor;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.SampleAccounts;
 import tallygate.gateway.reconcile.ShopOrder;
 import tallygate.gateway.reconcile.imports.StatementImport;
+import tallygate.gateway.reconcile.recovery.ImportedTasks;
 import tallygate.gateway.reconcile.recovery.Inquiry;
+import tallygate.gateway.reconcile.recovery.MySqlGapStore;
 import tallygate.gateway.reconcile.recovery.ProviderClients;
 import tallygate.gateway.reconcile.recovery.Recovery;
 import tallygate.gateway.reconcile.run.Reconciliation;
@@ -65,14 +68,14 @@ abstract class ReconcileRig {
     static Path folder;
 
     final TaskIds ids = new TaskIds(9, 0, Clock.systemUTC());
-    private Optional<ReconcileStoreRig> real = Optional.empty();
+    private Optional<LedgerStoreRig> real = Optional.empty();
     final List<Inquiry> opened = new ArrayList<>();
     Clock runClock = Clock.systemUTC();
     StateQuery.Found answer = StateQuery.Found.Failed.later(Sentence.verbatim("not set"));
 
     @BeforeAll
     void open() {
-        real = Optional.of(new ReconcileStoreRig(TestDatabases.embedded()));
+        real = Optional.of(new LedgerStoreRig(TestDatabases.embedded()));
     }
 
     @BeforeEach
@@ -93,10 +96,21 @@ abstract class ReconcileRig {
     @AfterAll
     void close() {
         ledgerIsComplete(true);
-        real.ifPresent(ReconcileStoreRig::close);
+        real.ifPresent(LedgerStoreRig::close);
     }
 
-    ReconcileStoreRig rig() {
+    Reconciliation.Stores stores() {
+        Transactor pool = rig().connections().pool();
+        return new Reconciliation.Stores(
+                new MySqlStatementStore(pool),
+                new ReportStore(pool),
+                new FundStore(pool),
+                new OrderStore(pool, _ -> Map.of()),
+                rig().discrepancies(),
+                new MySqlGapStore(pool));
+    }
+
+    LedgerStoreRig rig() {
         return real.orElseThrow();
     }
 
@@ -111,8 +125,7 @@ abstract class ReconcileRig {
     }
 
     StatementImport importer() {
-        return new StatementImport(
-                rig().stores().reconcile().reconciliation(), SampleAccounts.statementReader(), Clock.systemUTC());
+        return new StatementImport(stores(), SampleAccounts.statementReader(), Clock.systemUTC());
     }
 
     StatementImport.Imported importStatement(LocalDate day, List<String> rows, String... sums) throws IOException {
@@ -132,8 +145,8 @@ abstract class ReconcileRig {
         rig().execute("UPDATE ledger_history SET is_complete = FALSE, last_task_id = 0");
         Recovery recovery = recovery("reconcile");
         return new Reconciliation(
-                rig().stores().reconcile().reconciliation(),
-                rig().stores().payments(BookingContext.NONE, ids::next),
+                stores(),
+                rig().payments(BookingContext.NONE, ids::next),
                 recovery,
                 new OneAnswer(answer, runClock),
                 new RecordingListener());
@@ -146,7 +159,8 @@ abstract class ReconcileRig {
     long testRows;
 
     void saveOrder(String order, ShopOrder state) {
-        rig().stores().reconcile().orders().save(List.of(new OrderStore.Report(order, state, "", Optional.empty(), 0)));
+        new OrderStore(rig().connections().pool(), _ -> Map.of())
+                .save(List.of(new OrderStore.Report(order, state, "", Optional.empty(), 0)));
     }
 
     private final class RecordingListener implements Reconciliation.Listener {
@@ -178,12 +192,12 @@ abstract class ReconcileRig {
 
     Recovery recovery(String writer) {
         return new Recovery(
-                writers.computeIfAbsent(writer, name -> rig().stores().intake(name, ids::next)),
+                writers.computeIfAbsent(writer, name -> LedgerStoreRig.intake(rig().connections(), name, ids::next)),
                 ids::next,
                 Duration.ofDays(400),
                 // The samples are dated May 2026. By the system clock they would outlive the dedup memory.
                 InstantSource.fixed(Instant.parse("2026-06-01T00:00:00Z")),
-                rig().stores().reconcile().importedTasks()::mayHaveBooked);
+                new ImportedTasks(rig().connections().pool())::mayHaveBooked);
     }
 
     /** A provider with a fixed response and no event list. */
@@ -242,7 +256,7 @@ abstract class ReconcileRig {
     }
 
     List<String> discrepancies() {
-        return rig().stores().discrepancies().list(DiscrepancyQuery.unsettled(100)).stream()
+        return rig().discrepancies().list(DiscrepancyQuery.unsettled(100)).stream()
                 .map(row -> row.finding().kind() + " " + row.finding().reference())
                 .sorted()
                 .toList();
@@ -335,6 +349,6 @@ abstract class ReconcileRig {
     }
 
     IntakeStore intake(String writer) {
-        return rig().stores().intake(writer, ids::next);
+        return LedgerStoreRig.intake(rig().connections(), writer, ids::next);
     }
 }

@@ -42,7 +42,7 @@ class ReconciliationTest extends ReconcileRig {
         assertThat(second.opened()).isZero();
         assertThat(rig().number("SELECT COUNT(*) FROM completeness_certificate"))
                 .isEqualTo(1);
-        assertThat(rig().stores().reconcile().statements().certificates(DAY))
+        assertThat(new MySqlStatementStore(rig().connections().pool()).certificates(DAY))
                 .singleElement()
                 .satisfies(stored -> assertThat(stored.digest())
                         .isEqualTo(first.certificates().getFirst().digest()));

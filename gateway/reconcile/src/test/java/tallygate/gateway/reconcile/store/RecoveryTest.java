@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.StateQuery;
+import tallygate.gateway.database.LedgerStoreRig;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.recovery.Recovery;
 import tallygate.gateway.reconcile.run.RunReport;
@@ -117,7 +118,7 @@ class RecoveryTest extends ReconcileRig {
         for (int round = 0; round < 25; round++) {
             String transaction = "race" + round;
             Recovery recovery = recovery("reconcile-" + round);
-            var genuine = rig().stores().intake("genuine-" + round, ids::next);
+            var genuine = LedgerStoreRig.intake(rig().connections(), "genuine-" + round, ids::next);
             List<Callable<Object>> both = List.of(
                     () -> recovery.recover(
                             "wechat-shop",

@@ -277,7 +277,7 @@ class SeededResultsTest extends ReconcileRig {
     }
 
     private StatementStore statements() {
-        return rig().stores().reconcile().reconciliation().statements();
+        return stores().statements();
     }
 
     private void store(LocalDate day, int name, List<StatementRow> part) {

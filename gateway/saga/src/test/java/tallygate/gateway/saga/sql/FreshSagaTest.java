@@ -8,8 +8,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tallygate.gateway.database.SagaStoreRig;
+import tallygate.gateway.database.LedgerStoreRig;
 import tallygate.gateway.database.TestDatabases;
+import tallygate.gateway.discrepancy.store.MySqlDiscrepancyStore;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaSnapshot;
@@ -20,7 +21,7 @@ import tallygate.gateway.saga.store.StartResult;
 class FreshSagaTest {
     private static final Duration LEASE = Duration.ofSeconds(30);
 
-    private final SagaStoreRig rig = new SagaStoreRig(TestDatabases.embedded());
+    private final LedgerStoreRig rig = new LedgerStoreRig(TestDatabases.embedded());
 
     @AfterEach
     void close() {
@@ -31,7 +32,10 @@ class FreshSagaTest {
     @ValueSource(ints = {0, 12, 255, 2_000})
     void newSnapshotMatchesStoredSaga(int bizIdLength) {
         SagaSnapshot begun = begin("\u8ba2".repeat(bizIdLength));
-        SagaSnapshot read = rig.stores().sagas().reread(begun.lease()).orElseThrow();
+        SagaSnapshot read = new MySqlSagaStore(
+                        rig.connections().urgent(), rig.connections().cipher(), MySqlDiscrepancyStore.WRITER)
+                .reread(begun.lease())
+                .orElseThrow();
         assertThat(begun).usingRecursiveComparison().ignoringFields("age").isEqualTo(read);
         assertThat(begun.age()).isZero();
     }
@@ -44,7 +48,9 @@ class FreshSagaTest {
                 SagaDefinition.Lock.WAIT,
                 "{\"event\":{}}".getBytes(StandardCharsets.UTF_8),
                 Optional.of(new NewSaga.Holder(7, LEASE)));
-        if (rig.stores().sagas().start(saga, Optional.empty()) instanceof StartResult.Fresh(SagaSnapshot fresh)) {
+        if (new MySqlSagaStore(rig.connections().urgent(), rig.connections().cipher(), MySqlDiscrepancyStore.WRITER)
+                        .start(saga, Optional.empty())
+                instanceof StartResult.Fresh(SagaSnapshot fresh)) {
             return fresh;
         }
         throw new AssertionError("not new");

@@ -13,14 +13,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.core.Connections;
 import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.saga.RetryDelays;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.Step;
 import tallygate.gateway.saga.TimeoutRule;
+import tallygate.gateway.saga.admin.MySqlSagaAdminStore;
 import tallygate.gateway.saga.store.SagaAdminStore.ActionResult;
-import tallygate.gateway.saga.wiring.SagaStores;
 
 /** A manual rollback follows the same pivot rule as an automatic one, unless a person has checked a held saga. */
 @Tag("mysql")
@@ -64,8 +65,8 @@ class ManualRollbackTest {
     void rollsBackOnlyBeforePivotOrIfItIsCompensable(
             Integer pivot, int tries, int misses, String compensation, ActionResult expected, ActionResult afterCheck)
             throws SQLException {
-        try (SagaStores stores = database.open(SagaStores::new)) {
-            stores.definitions()
+        try (Connections connections = database.open()) {
+            new SagaDefinitionStore(connections.pool())
                     .save(new SagaDefinition(
                             "order",
                             1,
@@ -85,16 +86,23 @@ class ManualRollbackTest {
                         + misses + ", 2)");
             }
             var id = new SagaId(SAGA);
-            assertThat(stores.sagaAdmin().compensate(id, new Actor("ann", "test"), "wrong order"))
+            assertThat(new MySqlSagaAdminStore(connections.pool(), connections.cipher())
+                            .compensate(id, new Actor("ann", "test"), "wrong order"))
                     .isEqualTo(expected);
-            assertThat(stores.sagaAdmin().find(id).orElseThrow().status().name())
+            assertThat(new MySqlSagaAdminStore(connections.pool(), connections.cipher())
+                            .find(id)
+                            .orElseThrow()
+                            .status()
+                            .name())
                     .isEqualTo(expected == ActionResult.MADE ? "COMPENSATING" : "RUNNING");
 
             sql("UPDATE saga_instance SET status = 1");
-            assertThat(stores.sagaAdmin().compensateAfterCheck(id, new Actor("ann", "test"), "not held"))
+            assertThat(new MySqlSagaAdminStore(connections.pool(), connections.cipher())
+                            .compensateAfterCheck(id, new Actor("ann", "test"), "not held"))
                     .isEqualTo(ActionResult.STALE);
             sql("UPDATE saga_instance SET held = 1");
-            assertThat(stores.sagaAdmin().compensateAfterCheck(id, new Actor("ann", "test"), "not shipped"))
+            assertThat(new MySqlSagaAdminStore(connections.pool(), connections.cipher())
+                            .compensateAfterCheck(id, new Actor("ann", "test"), "not shipped"))
                     .isEqualTo(afterCheck);
         }
     }

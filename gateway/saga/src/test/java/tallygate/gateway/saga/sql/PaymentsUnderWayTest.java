@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Sentence;
-import tallygate.gateway.database.SagaStoreRig;
+import tallygate.gateway.database.LedgerStoreRig;
 import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
@@ -19,11 +19,11 @@ import tallygate.gateway.jdbc.JdbcSession;
 @Tag("mysql")
 class PaymentsUnderWayTest {
     @AutoClose
-    private final SagaStoreRig rig = new SagaStoreRig(TestDatabases.embedded());
+    private final LedgerStoreRig rig = new LedgerStoreRig(TestDatabases.embedded());
 
     @Test
     void aPaymentIsMissingWhileItsOrdersDiscrepancyIsUnresolved() throws SQLException {
-        DiscrepancyStore discrepancies = rig.stores().discrepancies();
+        DiscrepancyStore discrepancies = rig.discrepancies();
         discrepancies.open(DiscrepancyFinding.of("callback-missing", "shop", "paid:a", "statement", "")
                 .about(1, "A"));
         discrepancies.open(DiscrepancyFinding.of("amount-short", "shop", "paid:b", "statement", "")

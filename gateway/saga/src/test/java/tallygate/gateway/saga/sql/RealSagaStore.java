@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import tallygate.gateway.database.SagaStoreRig;
+import tallygate.gateway.database.LedgerStoreRig;
 import tallygate.gateway.database.TestDatabases.TestDatabase;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.SagaRig;
@@ -30,7 +30,7 @@ import tallygate.gateway.saga.store.StartResult;
 abstract class RealSagaStore implements SagaStoreContract {
     private final Supplier<Optional<TestDatabase>> database;
     private final String missing;
-    private Optional<SagaStoreRig> rig = Optional.empty();
+    private Optional<LedgerStoreRig> rig = Optional.empty();
 
     RealSagaStore(Supplier<Optional<TestDatabase>> database, String missing) {
         this.database = database;
@@ -39,7 +39,7 @@ abstract class RealSagaStore implements SagaStoreContract {
 
     @BeforeAll
     void open() {
-        rig = database.get().map(SagaStoreRig::new);
+        rig = database.get().map(LedgerStoreRig::new);
         assumeTrue(rig.isPresent(), missing);
     }
 
@@ -50,7 +50,7 @@ abstract class RealSagaStore implements SagaStoreContract {
 
     @AfterAll
     void close() {
-        rig.ifPresent(SagaStoreRig::close);
+        rig.ifPresent(LedgerStoreRig::close);
     }
 
     @Test

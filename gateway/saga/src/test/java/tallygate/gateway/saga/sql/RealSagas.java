@@ -2,7 +2,8 @@ package tallygate.gateway.saga.sql;
 
 import java.time.Duration;
 import java.util.List;
-import tallygate.gateway.database.SagaStoreRig;
+import tallygate.gateway.database.LedgerStoreRig;
+import tallygate.gateway.discrepancy.store.MySqlDiscrepancyStore;
 import tallygate.gateway.saga.SagaRig;
 import tallygate.gateway.saga.store.SagaStore;
 import tallygate.gateway.task.Lease;
@@ -10,10 +11,10 @@ import tallygate.gateway.task.TaskId;
 
 /** The real saga store on a real database. */
 final class RealSagas implements SagaRig {
-    private final SagaStoreRig real;
+    private final LedgerStoreRig real;
     private long tasks = 1;
 
-    RealSagas(SagaStoreRig real) {
+    RealSagas(LedgerStoreRig real) {
         this.real = real;
     }
 
@@ -24,7 +25,8 @@ final class RealSagas implements SagaRig {
 
     @Override
     public SagaStore sagas() {
-        return real.stores().sagas();
+        return new MySqlSagaStore(
+                real.connections().urgent(), real.connections().cipher(), MySqlDiscrepancyStore.WRITER);
     }
 
     @Override

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Sentence;
-import tallygate.gateway.database.SagaStoreRig;
+import tallygate.gateway.database.LedgerStoreRig;
 import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.encryption.PayloadCipher;
 import tallygate.gateway.encryption.PayloadKeys;
@@ -53,7 +53,7 @@ class SagaCommitterTest {
     private static final SagaDefinition WAITS = Sagas.of(SagaDefinition.Lock.WAIT, "stock");
     private static final SagaDefinition REFUSES = Sagas.of(SagaDefinition.Lock.REFUSE, "stock");
 
-    private final SagaStoreRig rig = new SagaStoreRig(TestDatabases.embedded());
+    private final LedgerStoreRig rig = new LedgerStoreRig(TestDatabases.embedded());
     private final RealSagas sagas = new RealSagas(rig);
     private final Queue<Runnable> threads = new ArrayDeque<>();
     private final SagaCommitter committer = new SagaCommitter(

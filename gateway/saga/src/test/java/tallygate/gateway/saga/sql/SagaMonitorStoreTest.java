@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.core.Connections;
 import tallygate.gateway.database.TestDatabases;
+import tallygate.gateway.discrepancy.store.MySqlDiscrepancyStore;
 import tallygate.gateway.rendering.Raised;
 import tallygate.gateway.saga.RetryDelays;
 import tallygate.gateway.saga.SagaDefinition;
@@ -31,11 +33,13 @@ import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.gateway.saga.Step;
 import tallygate.gateway.saga.StepStatus;
 import tallygate.gateway.saga.TimeoutRule;
+import tallygate.gateway.saga.admin.MySqlSagaAdminStore;
 import tallygate.gateway.saga.monitor.MeasuredTimeouts;
+import tallygate.gateway.saga.monitor.MySqlTimeoutChanges;
 import tallygate.gateway.saga.monitor.SagaMaintenance;
+import tallygate.gateway.saga.monitor.SagaMonitorStore;
 import tallygate.gateway.saga.store.NewSaga;
 import tallygate.gateway.saga.store.SagaAdminStore.ActionResult;
-import tallygate.gateway.saga.wiring.SagaStores;
 
 /** Cluster-wide saga monitoring, definition changes and manual retries. */
 class SagaMonitorStoreTest {
@@ -43,14 +47,14 @@ class SagaMonitorStoreTest {
     private static final Instant NOON = Instant.parse("2026-12-01T12:00:00Z");
 
     private final TestDatabases.TestDatabase database = TestDatabases.embedded();
-    private final SagaStores stores = database.open(SagaStores::new);
+    private final Connections connections = database.open();
     private final List<String> told = new ArrayList<>();
     private final Map<String, String> orders = new HashMap<>();
     private Instant now = NOON;
 
     @AfterEach
     void close() {
-        stores.close();
+        connections.close();
     }
 
     private void sql(String sql) {
@@ -87,11 +91,11 @@ class SagaMonitorStoreTest {
         };
         InstantSource clock = () -> now;
         return new SagaMaintenance(
-                stores.sagaAdmin(),
-                stores.sagaMonitor(),
+                new MySqlSagaAdminStore(connections.pool(), connections.cipher()),
+                new SagaMonitorStore(connections.pool()),
                 owner,
                 () -> Set.of(known),
-                new MeasuredTimeouts(stores.timeoutChanges(), alerts),
+                new MeasuredTimeouts(new MySqlTimeoutChanges(connections.pool()), alerts),
                 alerts,
                 clock,
                 List.of(LocalTime.of(13, 0)));
@@ -143,11 +147,15 @@ class SagaMonitorStoreTest {
 
     @Test
     void anotherNodeTakesOverExpiredDuty() {
-        assertThat(stores.sagaMonitor().tryLease("d", 1, Duration.ofMinutes(1))).isTrue();
-        assertThat(stores.sagaMonitor().tryLease("d", 2, Duration.ofMinutes(1))).isFalse();
-        assertThat(stores.sagaMonitor().tryLease("d", 1, Duration.ofMinutes(1))).isTrue();
+        assertThat(new SagaMonitorStore(connections.pool()).tryLease("d", 1, Duration.ofMinutes(1)))
+                .isTrue();
+        assertThat(new SagaMonitorStore(connections.pool()).tryLease("d", 2, Duration.ofMinutes(1)))
+                .isFalse();
+        assertThat(new SagaMonitorStore(connections.pool()).tryLease("d", 1, Duration.ofMinutes(1)))
+                .isTrue();
         sql("UPDATE duty SET lease_until = UTC_TIMESTAMP(3) - INTERVAL 1 SECOND");
-        assertThat(stores.sagaMonitor().tryLease("d", 2, Duration.ofMinutes(1))).isTrue();
+        assertThat(new SagaMonitorStore(connections.pool()).tryLease("d", 2, Duration.ofMinutes(1)))
+                .isTrue();
     }
 
     private static SagaDefinition order(String action) {
@@ -164,31 +172,36 @@ class SagaMonitorStoreTest {
 
     @Test
     void replacesDefinitionOnlyWithoutOpenSagas() {
-        assertThat(stores.definitions().save(order("/freeze"))).isTrue();
+        assertThat(new SagaDefinitionStore(connections.pool()).save(order("/freeze")))
+                .isTrue();
         saga("order", 1, 5, 0);
-        assertThat(stores.definitions().countOpenWithDifferentBody(order("/freeze")))
+        assertThat(new SagaDefinitionStore(connections.pool()).countOpenWithDifferentBody(order("/freeze")))
                 .isZero();
-        assertThat(stores.definitions().countOpenWithDifferentBody(order("/reserve")))
+        assertThat(new SagaDefinitionStore(connections.pool()).countOpenWithDifferentBody(order("/reserve")))
                 .isEqualTo(1);
-        assertThat(stores.definitions().save(order("/reserve"))).isFalse();
+        assertThat(new SagaDefinitionStore(connections.pool()).save(order("/reserve")))
+                .isFalse();
         sql("UPDATE saga_instance SET status = 4");
-        assertThat(stores.definitions().countOpenWithDifferentBody(order("/reserve")))
+        assertThat(new SagaDefinitionStore(connections.pool()).countOpenWithDifferentBody(order("/reserve")))
                 .isZero();
-        assertThat(stores.definitions().save(order("/reserve"))).isTrue();
-        assertThat(stores.definitions().all().get(new NewSaga.Kind("order", 1))).isEqualTo(order("/reserve"));
+        assertThat(new SagaDefinitionStore(connections.pool()).save(order("/reserve")))
+                .isTrue();
+        assertThat(new SagaDefinitionStore(connections.pool()).all().get(new NewSaga.Kind("order", 1)))
+                .isEqualTo(order("/reserve"));
     }
 
     @Test
     void manualRetryWorksWithoutConfiguredRetries() {
-        stores.definitions().save(order("/freeze"));
+        new SagaDefinitionStore(connections.pool()).save(order("/freeze"));
         saga("order", 1, 5, 0);
         sql("INSERT INTO saga_log (request_id, saga_id, step_seq, step_name, action_status, tries, mark) VALUES ('"
                 + SAGA
                 + ":s1', '" + SAGA + "', 1, 'stock', 1, 1, 1), ('" + SAGA + ":c:s1', '" + SAGA
                 + "', 1, 'stock', 4, 1, 2)");
-        assertThat(stores.sagaAdmin().retry(SAGA + ":c:s1", new Actor("ann", "test"), "mended"))
+        assertThat(new MySqlSagaAdminStore(connections.pool(), connections.cipher())
+                        .retry(SAGA + ":c:s1", new Actor("ann", "test"), "mended"))
                 .isEqualTo(ActionResult.MADE);
-        SagaSnapshot saga = stores.sagas()
+        SagaSnapshot saga = new MySqlSagaStore(connections.urgent(), connections.cipher(), MySqlDiscrepancyStore.WRITER)
                 .claim(Set.of(new NewSaga.Kind("order", 1)), 10, 9, Duration.ofSeconds(30))
                 .getFirst();
         SagaLogEntry retried = saga.entries().get(SAGA + ":c:s1");
@@ -219,7 +232,8 @@ class SagaMonitorStoreTest {
         assertThat(told).contains("1 saga-rolled-back " + SAGA).doesNotContain("1 resolved saga-rolled-back " + SAGA);
         assertThat(orders.values()).hasSize(4).containsOnly("o-7");
 
-        assertThat(stores.sagaAdmin().acceptRollback(new SagaId(SAGA), new Actor("operator", "test"), "refunded"))
+        assertThat(new MySqlSagaAdminStore(connections.pool(), connections.cipher())
+                        .acceptRollback(new SagaId(SAGA), new Actor("operator", "test"), "refunded"))
                 .isEqualTo(ActionResult.MADE);
         node.updateAlerts();
         assertThat(told).contains("1 resolved saga-rolled-back " + SAGA);

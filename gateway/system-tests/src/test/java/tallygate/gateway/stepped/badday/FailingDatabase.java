@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.database.TestDatabases;
 import tallygate.gateway.database.TestDatabases.TestDatabase;
 import tallygate.gateway.embedded.DataDirLock;
@@ -52,8 +52,8 @@ interface FailingDatabase extends AutoCloseable {
                     (_, _) -> {});
             ServerAddress address = server.address();
             database = new TestDatabase(settings(address.user(), address.password()), settings("root", "root"));
-            try (MySqlStores stores = database.open(MySqlStores::new)) {
-                stores.migrate();
+            try (Database stores = new Database(database.open())) {
+                stores.connections().migrate();
             }
         }
 

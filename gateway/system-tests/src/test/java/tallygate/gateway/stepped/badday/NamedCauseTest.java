@@ -26,7 +26,7 @@ import tallygate.config.text.Language;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.cli.support.Exit;
-import tallygate.gateway.database.MySqlStores;
+import tallygate.gateway.database.Database;
 import tallygate.gateway.jdbc.DatabaseSettings;
 import tallygate.gateway.stepped.RaisedAlerts;
 import tallygate.gateway.stepped.SteppedGateway;
@@ -144,7 +144,7 @@ class NamedCauseTest {
         start(CONFIG);
         var real = gateway.database().settings();
         var wrong = new DatabaseSettings(real.url(), real.username(), "wrong", real.timeouts(), 2);
-        try (var stores = MySqlStores.open(wrong, System::nanoTime)) {
+        try (var stores = Database.open(wrong, System::nanoTime)) {
             Sentence error = Sentence.messageOf(catchThrowable(stores.vault()::status));
             assertThat(error.english()).contains("refuses the user name or password", "requires TLS");
             assertThat(error.in(Language.CHINESE)).contains("拒绝了用户名或密码", "要求 TLS");
