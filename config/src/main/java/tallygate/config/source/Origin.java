@@ -27,4 +27,9 @@ public sealed interface Origin {
     }
 
     Origin NOWHERE = new Default();
+
+    /** The line in the file; 0 if the value does not come from the file. */
+    default int line() {
+        return this instanceof Line line ? line.number() : 0;
+    }
 }

@@ -10,7 +10,7 @@ package tallygate.config.source;
 public record Problem(String path, Origin origin, String text) {
     /** The line in the file, 0 when the value does not come from the file. */
     public int line() {
-        return origin instanceof Origin.Line line ? line.number() : 0;
+        return origin.line();
     }
 
     @Override

@@ -67,7 +67,7 @@ final class TreeBuilder {
             event = events.next();
         }
         if (!(event instanceof StreamEndEvent)) {
-            throw invalid("", event, "a second document begins here; a configuration is one document");
+            throw invalid("", event, "a second document begins here; a file holds one document");
         }
         return root.node();
     }

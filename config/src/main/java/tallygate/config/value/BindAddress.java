@@ -25,14 +25,15 @@ public record BindAddress(String host, int port) {
     public static BindAddress parse(String text) {
         Matcher bracketed = BRACKETED.matcher(text);
         if (bracketed.matches()) {
-            if (!Ip.isIpv6(bracketed.group(1))) {
+            if (!isIpv6(bracketed.group(1))) {
                 throw new UnfitException("has an invalid IPv6 address");
             }
             return new BindAddress(bracketed.group(1), port(bracketed.group(2)));
         }
         Matcher plain = PLAIN.matcher(text);
         if (plain.matches()) {
-            if (DOTTED_NUMBERS.matcher(plain.group(1)).matches() && !Ip.isIpv4(plain.group(1))) {
+            if (DOTTED_NUMBERS.matcher(plain.group(1)).matches()
+                    && IpAddresses.address(plain.group(1)).isEmpty()) {
                 throw new UnfitException("has an invalid IPv4 address");
             }
             return new BindAddress(plain.group(1), port(plain.group(2)));
@@ -40,13 +41,20 @@ public record BindAddress(String host, int port) {
         if (text.matches(":?[0-9]{1,5}")) {
             throw new UnfitException("has no host", "0.0.0.0:" + text.replace(":", ""));
         }
-        if (Ip.isIpv6(text)) {
+        if (isIpv6(text)) {
             throw new UnfitException("has no port", "[" + text + "]:8080");
         }
         if (text.matches("[A-Za-z0-9.-]+")) {
             throw new UnfitException("has no port", text + ":8080");
         }
         throw new UnfitException("is not an address");
+    }
+
+    /** Without brackets, but perhaps with a zone. */
+    private static boolean isIpv6(String text) {
+        return text.contains(":")
+                && !text.startsWith("[")
+                && IpAddresses.address(text.split("%")[0]).isPresent();
     }
 
     private static int port(String text) {
@@ -59,7 +67,9 @@ public record BindAddress(String host, int port) {
 
     /** True when only programs on the same machine can connect. */
     public boolean isLoopback() {
-        return host.equals("localhost") || host.equals("::1") || (Ip.isIpv4(host) && host.startsWith("127."));
+        return host.equals("localhost")
+                || host.equals("::1")
+                || (host.startsWith("127.") && IpAddresses.address(host).isPresent());
     }
 
     @Override

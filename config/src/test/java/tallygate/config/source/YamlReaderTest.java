@@ -128,7 +128,7 @@ class YamlReaderTest {
     @Test
     void rejectsASecondDocument() {
         assertThat(problems("a: 1\n---\nb: 2\n"))
-                .containsExactly("(line 2): a second document begins here; a configuration is one document");
+                .containsExactly("(line 2): a second document begins here; a file holds one document");
     }
 
     @Test

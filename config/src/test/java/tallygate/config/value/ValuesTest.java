@@ -114,24 +114,6 @@ class ValuesTest {
                 .noneMatch(text -> BindAddress.parse(text).isLoopback());
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "10.0.0.0/8,10.255.1.2,true",
-        "10.0.0.0/8,11.0.0.0,false",
-        "192.168.1.4/30,192.168.1.7,true",
-        "192.168.1.4/30,192.168.1.8,false",
-        "1.2.3.4,1.2.3.4,true",
-        "1.2.3.4,1.2.3.5,false",
-        "0.0.0.0/0,8.8.8.8,true",
-        "0.0.0.0/0,'2001:db8::1',false",
-        "'2001:db8::/32','2001:db8:ffff::1',true",
-        "'2001:db8::/32','2001:db9::1',false",
-        "'::/0','::1',true"
-    })
-    void cidrMatchesByPrefix(String range, String address, boolean isIn) {
-        assertThat(Cidr.parse(range).contains(InetAddress.ofLiteral(address))).isEqualTo(isIn);
-    }
-
     @Test
     void treatsMappedAddressesAsIpv4() throws Exception {
         byte[] mapped = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1, 10, 1, 2, 3};

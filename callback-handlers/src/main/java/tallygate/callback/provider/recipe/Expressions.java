@@ -3,6 +3,7 @@ package tallygate.callback.provider.recipe;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tallygate.config.source.Node;
 
 /** Reads templates, conditions and choices out of a definition's sections. */
 final class Expressions {
@@ -50,12 +51,12 @@ final class Expressions {
      */
     static Choice choice(Section section, String key) {
         List<Choice.Alternative> alternatives = new ArrayList<>();
-        for (YamlNode node : section.values(key)) {
+        for (Node node : section.values(key)) {
             switch (node) {
-                case YamlNode.Scalar scalar ->
-                    expression(section, key, scalar.text())
+                case Node.Scalar scalar ->
+                    expression(section, key, Section.text(scalar))
                             .ifPresent(value -> alternatives.add(new Choice.Alternative(Condition.ALWAYS, value)));
-                case YamlNode.Block block -> {
+                case Node.Mapping block -> {
                     Section alternative = section.child(key, block);
                     Condition when = condition(alternative, "when");
                     for (String text : alternative.texts("value")) {
@@ -64,7 +65,7 @@ final class Expressions {
                     }
                     alternative.rejectUnknownKeys();
                 }
-                case YamlNode.Items _ -> section.addError(key, "must be expressions, not lists of lists");
+                default -> section.addError(key, "must be expressions, not lists of lists");
             }
         }
         return new Choice(alternatives);

@@ -33,7 +33,7 @@ public record ProviderNotes(Map<String, String> page, List<String> sources) {
      */
     public static ProviderNotes read(String file, String yaml) {
         DefinitionErrors errors = new DefinitionErrors(file);
-        Section root = new Section("", YamlReader.read(yaml), errors);
+        Section root = Section.root(yaml, errors);
         ProviderNotes notes = new ProviderNotes(root.textMap("page"), root.texts("sources"));
         root.rejectUnknownKeys();
         if (!notes.hasValidRetryPeriod()) {

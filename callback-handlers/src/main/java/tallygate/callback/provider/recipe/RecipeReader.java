@@ -9,6 +9,8 @@ import java.util.SequencedMap;
 import java.util.regex.Pattern;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
+import tallygate.config.source.Node;
+import tallygate.config.source.Origin;
 
 /** Parses and validates a provider's YAML definition, called a recipe. */
 public final class RecipeReader {
@@ -47,7 +49,7 @@ public final class RecipeReader {
 
     static Reading read(String yaml, DefinitionErrors errors) {
         try {
-            Section root = new Section("", YamlReader.read(yaml), errors);
+            Section root = Section.root(yaml, errors);
             Recipe recipe = new RecipeReader(errors).recipe(root);
             if (errors.all().isEmpty()) {
                 recipe.samples()
@@ -93,8 +95,8 @@ public final class RecipeReader {
         return recipe;
     }
 
-    private static YamlNode.Block emptyBlock() {
-        return new YamlNode.Block(new LinkedHashMap<>(), 1);
+    private static Node.Mapping emptyBlock() {
+        return new Node.Mapping(Map.of(), new Origin.Line(1));
     }
 
     private static List<Mode> modes(Section root) {

@@ -12,7 +12,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tallygate.callback.provider.read.Moments;
+import tallygate.config.source.Node;
+import tallygate.config.source.Problem;
+import tallygate.config.source.Problems;
+import tallygate.config.source.YamlReader;
 import tallygate.signature.LetterCase;
 
 /** Reads one mapping of a definition file. Unread keys are errors, and every error has a path and line. */
@@ -20,19 +25,43 @@ final class Section {
     private static final Pattern DURATION = Pattern.compile("([0-9]{1,9})(ms|s|m|h|d)");
 
     private final String path;
-    private final YamlNode.Block block;
+    private final Node.Mapping block;
     private final DefinitionErrors errors;
     private final Set<String> readKeys = new LinkedHashSet<>();
 
-    Section(String path, YamlNode.Block block, DefinitionErrors errors) {
+    Section(String path, Node.Mapping block, DefinitionErrors errors) {
         this.path = path;
         this.block = block;
         this.errors = errors;
     }
 
+    /** @throws RecipeException with the first problem, if the text is not a YAML mapping */
+    static Section root(String yaml, DefinitionErrors errors) {
+        Problems problems = new Problems();
+        Node root = YamlReader.read(yaml, problems);
+        if (!problems.isEmpty()) {
+            Problem first = problems.inOrder().getFirst();
+            throw new RecipeException(Math.max(1, first.line()), (first.path() + " " + first.text()).strip());
+        }
+        if (root instanceof Node.Mapping mapping) {
+            return new Section("", mapping, errors);
+        }
+        throw new RecipeException(root.origin().line(), "a definition is a mapping of keys to values");
+    }
+
+    /** YAML's null is the empty text. */
+    static String text(Node.Scalar scalar) {
+        return scalar.isNothing() ? "" : scalar.text();
+    }
+
+    private @Nullable Node node(String key) {
+        Node.Member member = block.members().get(key);
+        return member == null ? null : member.value();
+    }
+
     void addError(String key, String message) {
-        YamlNode node = block.values().get(key);
-        errors.add(node == null ? block.line() : node.line(), path(key), message);
+        Node node = node(key);
+        errors.add((node == null ? block : node).origin().line(), path(key), message);
     }
 
     private String path(String key) {
@@ -40,7 +69,7 @@ final class Section {
     }
 
     boolean has(String key) {
-        return block.values().containsKey(key);
+        return block.members().containsKey(key);
     }
 
     /** Whether any key or value below reads a source such as {@code form:NAME}. */
@@ -48,22 +77,24 @@ final class Section {
         return mentions(block, Pattern.compile("(^|\\{)" + source + ":").asPredicate());
     }
 
-    private static boolean mentions(YamlNode node, Predicate<String> test) {
+    private static boolean mentions(Node node, Predicate<String> test) {
         return switch (node) {
-            case YamlNode.Scalar scalar -> test.test(scalar.text());
-            case YamlNode.Items items -> items.values().stream().anyMatch(item -> mentions(item, test));
-            case YamlNode.Block child ->
-                child.values().entrySet().stream()
-                        .anyMatch(member -> test.test(member.getKey()) || mentions(member.getValue(), test));
+            case Node.Broken _ -> false;
+            case Node.Scalar scalar -> test.test(scalar.text());
+            case Node.Sequence items -> items.items().stream().anyMatch(item -> mentions(item, test));
+            case Node.Mapping child ->
+                child.members().entrySet().stream()
+                        .anyMatch(member -> test.test(member.getKey())
+                                || mentions(member.getValue().value(), test));
         };
     }
 
     Optional<String> text(String key) {
         readKeys.add(key);
-        return switch (block.values().get(key)) {
+        return switch (node(key)) {
             case null -> Optional.empty();
-            case YamlNode.Scalar scalar -> Optional.of(scalar.text());
-            case YamlNode.Items _, YamlNode.Block _ -> {
+            case Node.Scalar scalar -> Optional.of(text(scalar));
+            default -> {
                 addError(key, "must be a string");
                 yield Optional.empty();
             }
@@ -85,21 +116,21 @@ final class Section {
     /** Reads a string or a list of strings. */
     List<String> texts(String key) {
         readKeys.add(key);
-        return switch (block.values().get(key)) {
+        return switch (node(key)) {
             case null -> List.of();
-            case YamlNode.Scalar scalar -> List.of(scalar.text());
-            case YamlNode.Items items -> {
+            case Node.Scalar scalar -> List.of(text(scalar));
+            case Node.Sequence items -> {
                 List<String> texts = new ArrayList<>();
-                for (YamlNode node : items.values()) {
-                    if (node instanceof YamlNode.Scalar scalar) {
-                        texts.add(scalar.text());
+                for (Node node : items.items()) {
+                    if (node instanceof Node.Scalar scalar) {
+                        texts.add(text(scalar));
                     } else {
                         addError(key, "must contain only strings");
                     }
                 }
                 yield texts;
             }
-            case YamlNode.Block _ -> {
+            default -> {
                 addError(key, "must be a string or a list of strings");
                 yield List.of();
             }
@@ -118,10 +149,10 @@ final class Section {
 
     Optional<Section> section(String key) {
         readKeys.add(key);
-        return switch (block.values().get(key)) {
+        return switch (node(key)) {
             case null -> Optional.empty();
-            case YamlNode.Block child -> Optional.of(new Section(path(key), child, errors));
-            case YamlNode.Scalar _, YamlNode.Items _ -> {
+            case Node.Mapping child -> Optional.of(new Section(path(key), child, errors));
+            default -> {
                 addError(key, "must be a mapping");
                 yield Optional.empty();
             }
@@ -131,21 +162,21 @@ final class Section {
     /** A mapping, or a list of mappings. */
     List<Section> sections(String key) {
         readKeys.add(key);
-        return switch (block.values().get(key)) {
+        return switch (node(key)) {
             case null -> List.of();
-            case YamlNode.Block child -> List.of(new Section(path(key), child, errors));
-            case YamlNode.Items items -> children(key, items);
-            case YamlNode.Scalar _ -> {
+            case Node.Mapping child -> List.of(new Section(path(key), child, errors));
+            case Node.Sequence items -> children(key, items);
+            default -> {
                 addError(key, "must be a mapping or a list of mappings");
                 yield List.of();
             }
         };
     }
 
-    private List<Section> children(String key, YamlNode.Items items) {
+    private List<Section> children(String key, Node.Sequence items) {
         List<Section> children = new ArrayList<>();
-        for (int i = 0; i < items.values().size(); i++) {
-            if (items.values().get(i) instanceof YamlNode.Block child) {
+        for (int i = 0; i < items.items().size(); i++) {
+            if (items.items().get(i) instanceof Node.Mapping child) {
                 children.add(new Section(path(key) + "[" + i + "]", child, errors));
             } else {
                 addError(key, "must contain only mappings");
@@ -155,22 +186,21 @@ final class Section {
     }
 
     /** The elements of a list, or the single value, each as a node: for values that may be a text or a mapping. */
-    List<YamlNode> values(String key) {
+    List<Node> values(String key) {
         readKeys.add(key);
-        return switch (block.values().get(key)) {
+        return switch (node(key)) {
             case null -> List.of();
-            case YamlNode.Items items -> items.values();
-            case YamlNode.Scalar scalar -> List.of(scalar);
-            case YamlNode.Block child -> List.of(child);
+            case Node.Sequence items -> items.items();
+            case Node single -> List.of(single);
         };
     }
 
-    Section child(String key, YamlNode.Block child) {
+    Section child(String key, Node.Mapping child) {
         return new Section(path(key), child, errors);
     }
 
     Set<String> names() {
-        return block.values().sequencedKeySet();
+        return block.members().keySet();
     }
 
     boolean flag(String key) {
@@ -242,7 +272,7 @@ final class Section {
     /** Reports unread keys as unknown. Call it last. */
     void rejectUnknownKeys() {
         readKeys.forEach(key -> errors.noteKey(path(key), List.of()));
-        for (String name : block.values().keySet()) {
+        for (String name : block.members().keySet()) {
             if (!readKeys.contains(name)) {
                 addError(name, "is an unknown key; expected one of " + String.join(", ", readKeys));
             }

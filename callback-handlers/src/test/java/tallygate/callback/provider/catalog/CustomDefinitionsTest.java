@@ -96,7 +96,7 @@ class CustomDefinitionsTest {
                 .first()
                 .asString()
                 .startsWith("own.yaml:");
-        assertThat(complaints("")).containsExactly("own.yaml:1: the file is empty");
+        assertThat(complaints("")).containsExactly("own.yaml:1: the file is empty; set at least one key");
         assertThat(complaints("- a\n- b")).containsExactly("own.yaml:1: a definition is a mapping of keys to values");
     }
 
@@ -108,7 +108,8 @@ class CustomDefinitionsTest {
 
     @Test
     void rejectsDuplicateYamlKey() {
-        assertThat(complaints("name: a\nname: b\n")).containsExactly("own.yaml:2: the key 'name' appears twice");
+        assertThat(complaints("name: a\nname: b\n"))
+                .containsExactly("own.yaml:2: name is written twice, first on line 1; remove one of them");
     }
 
     private static final String FORM = """

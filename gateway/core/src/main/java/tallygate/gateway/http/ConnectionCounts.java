@@ -3,8 +3,8 @@ package tallygate.gateway.http;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import tallygate.config.value.IpAddresses;
 import tallygate.gateway.http.codec.Budget;
-import tallygate.gateway.http.proxy.IpAddresses;
 
 /** Counts open connections, in total and per address (per /64 for IPv6). */
 final class ConnectionCounts {

@@ -4,7 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
 import java.util.function.LongSupplier;
-import tallygate.gateway.http.proxy.IpAddresses;
+import tallygate.config.value.IpAddresses;
 import tallygate.gateway.runtime.TokenBucket;
 
 /**

@@ -5,7 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import tallygate.gateway.http.proxy.IpAddresses;
+import tallygate.config.value.IpAddresses;
 import tallygate.gateway.runtime.TokenBucket;
 
 /**

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tallygate.config.value.IpAddresses;
 import tallygate.gateway.http.codec.Ascii;
 
 /**

@@ -4,7 +4,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import tallygate.config.value.Cidr;
-import tallygate.gateway.http.proxy.IpAddresses;
+import tallygate.config.value.IpAddresses;
 
 /** The addresses that may call an endpoint, in addition to the signature check. An empty list allows all. */
 public record IpAllowList(List<Cidr> ranges) {

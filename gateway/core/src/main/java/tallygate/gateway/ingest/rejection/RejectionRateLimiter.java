@@ -5,7 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
-import tallygate.gateway.http.proxy.IpAddresses;
+import tallygate.config.value.IpAddresses;
 import tallygate.gateway.ingest.endpoint.RejectionLimits.Rates;
 import tallygate.gateway.runtime.TokenBucket;
 

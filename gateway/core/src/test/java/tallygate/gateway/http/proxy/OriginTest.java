@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.config.ProxyProtocol;
 import tallygate.config.value.Cidr;
+import tallygate.config.value.IpAddresses;
 import tallygate.gateway.http.codec.RequestHead;
 import tallygate.gateway.http.codec.RequestHead.Coding;
 import tallygate.gateway.http.codec.RequestHead.Expects;

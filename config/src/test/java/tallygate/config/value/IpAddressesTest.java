@@ -1,10 +1,9 @@
-package tallygate.gateway.http.proxy;
+package tallygate.config.value;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tallygate.config.value.Cidr;
 
 class IpAddressesTest {
     @ParameterizedTest
@@ -22,6 +21,7 @@ class IpAddressesTest {
         "2001:db8::/32, 2001:db9::1, false",
         "2001:db8::/33, 2001:db8:8000::1, false",
         "::1, ::1, true",
+        "::/0, ::1, true",
         "::/0, ::ffff:10.0.0.1, false",
         "10.0.0.0/8, ::ffff:10.0.0.1, true"
     })
@@ -33,9 +33,9 @@ class IpAddressesTest {
     @ParameterizedTest
     @CsvSource({
         "203.0.113.7, 203.0.113.7",
-        "2001:db8:1:2:3:4:5:6, 2001:db8:1:2::",
-        "2001:db8:1:2::, 2001:db8:1:2::",
-        "::1, ::",
+        "2001:db8:1:2:3:4:5:6, 2001:db8:1:2:0:0:0:0",
+        "2001:db8:1:2::, 2001:db8:1:2:0:0:0:0",
+        "::1, 0:0:0:0:0:0:0:0",
         "nobody, nobody",
         "no:body, no:body"
     })
