@@ -33,7 +33,7 @@ final class DriveCommand {
             DriveResult.Whole whole,
             long amountMinor) {}
 
-    /** Sizes the default feed. A faster target needs {@code --feed} or {@code --repeat}. */
+    /** Sizes the default feed. A faster target needs {@code --feed}. */
     private static final int PER_SECOND_MAX = 40_000;
 
     private final InstantSource clock;
@@ -52,12 +52,12 @@ final class DriveCommand {
         Duration timeout = options.duration("timeout", "10s");
         var cpu = new CpuWatch(watched(options), nanos);
         Optional<Path> acceptedIds = options.last("accepted").map(Path::of);
-        boolean repeating = Boolean.parseBoolean(options.text("repeat", "false"));
+
         options.refuseUnknown();
 
         SignedFeed feed = to.feed(callbacks, clock);
         DriveResult result = new Driver(to.aim(connections, timeout), cpu, nanos)
-                .run(plan, new Driver.Messages(feed.size(), feed::request, repeating));
+                .run(plan, new Driver.Messages(feed.size(), feed::request));
         BitSet accepted = (BitSet) result.accepted().clone();
         if (callbacks.isCheckout()) {
             finishPayments(feed, accepted, to.aim(connections, timeout));
@@ -77,7 +77,7 @@ final class DriveCommand {
             new Driver(aim, new CpuWatch(Map.of(), nanos), nanos)
                             .run(
                                     new Driver.Plan(new Driver.Model.Closed(), 1, Duration.ZERO, Duration.ZERO),
-                                    new Driver.Messages(rest.length, index -> feed.request(rest[index]), false))
+                                    new Driver.Messages(rest.length, index -> feed.request(rest[index])))
                             .accepted()
                             .stream()
                             .forEach(index -> accepted.set(rest[index]));

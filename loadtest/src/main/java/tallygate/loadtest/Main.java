@@ -22,7 +22,7 @@ public final class Main {
 
     private static final String HELP = """
         drive       --url U [--url U2] --secret S [--connections 64] [--threads 1] [--warmup 3s] [--duration 10s | --count N]
-                    [--rate N] [--seed 1] [--duplicates 0.3] [--forged 0.1] [--body 1024] [--timeout 10s] [--feed N] [--repeat true]
+                    [--rate N] [--seed 1] [--duplicates 0.3] [--forged 0.1] [--body 1024] [--timeout 10s] [--feed N]
                     [--notices 1] [--checkout true] [--watch NAME=PID] [--accepted FILE]   measures throughput and latency
         provider    --url U --secret S --count N [--rate 500] [--plan 1s,2s,4s | wechatpay | alipay | stripe] [--scale 1]
                     [--connections 64] [--seed 1] [--timeout 5s] [--accepted FILE]   retries webhooks until acknowledged

@@ -34,7 +34,7 @@ final class ProviderCommand {
 
         SignedFeed feed = to.feed(callbacks, clock);
         Provider.Sent sent = new Provider(to.aim(connections, timeout), nanos)
-                .send(new Driver.Messages(feed.size(), feed::request, false), plan, perSecond);
+                .send(new Driver.Messages(feed.size(), feed::request), plan, perSecond);
         if (acceptedIds.isPresent()) {
             FeedOptions.writeEventIds(acceptedIds.get(), feed, sent.acknowledged());
         }

@@ -2,22 +2,18 @@ package tallygate.loadtest.drive;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Distributes a feed's messages among loops, once or cyclically. */
+/** Distributes a feed's messages among loops, each once. */
 public final class Cursor {
     private final int size;
-    private final boolean repeating;
     private final AtomicInteger next = new AtomicInteger();
 
-    public Cursor(int size, boolean repeating) {
+    public Cursor(int size) {
         this.size = size;
-        this.repeating = repeating;
     }
 
     /** Returns the next message, or a negative number if none is left. */
     int take() {
-        if (repeating) {
-            return next.getAndUpdate(last -> last + 1 < size ? last + 1 : 0);
-        }
+
         int message = next.getAndIncrement();
         if (message < size) {
             return message;
@@ -27,6 +23,6 @@ public final class Cursor {
     }
 
     public boolean isUsedUp() {
-        return !repeating && next.get() >= size;
+        return next.get() >= size;
     }
 }

@@ -42,9 +42,8 @@ public final class Driver {
     /**
      * The requests to send.
      *
-     * @param repeating whether to cycle through them, for targets that ignore the content
      */
-    public record Messages(int size, IntFunction<ByteBuffer> request, boolean repeating) {}
+    public record Messages(int size, IntFunction<ByteBuffer> request) {}
 
     private final Aim aim;
     private final CpuWatch cpu;
@@ -65,7 +64,7 @@ public final class Driver {
         boolean isUntilFeedEnds = plan.window().isZero();
         long end =
                 isUntilFeedEnds ? Traffic.NOTHING : windowStart + plan.window().toNanos();
-        var cursor = new Cursor(messages.size(), messages.repeating());
+        var cursor = new Cursor(messages.size());
         var runs = new ArrayList<Run>();
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             for (int i = 0; i < plan.threads(); i++) {

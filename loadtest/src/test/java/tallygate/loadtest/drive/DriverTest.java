@@ -168,8 +168,7 @@ class DriverTest {
         return new Driver.Messages(
                 count,
                 message -> StandardCharsets.US_ASCII.encode(
-                        "POST /" + message + " HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n\r\nhi"),
-                false);
+                        "POST /" + message + " HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n\r\nhi"));
     }
 
     private static InetSocketAddress address(HttpServer server) {

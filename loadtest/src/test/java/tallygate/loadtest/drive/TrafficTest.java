@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class TrafficTest {
     @Test
     void closedTrafficSendsEachMessageOnce() {
-        var traffic = new ClosedTraffic(new Cursor(2, false), 1_000);
+        var traffic = new ClosedTraffic(new Cursor(2), 1_000);
         assertThat(traffic.nextDue(10)).isEqualTo(10);
         assertThat(traffic.take(10)).isZero();
         assertThat(traffic.take(10)).isEqualTo(1);
@@ -20,26 +20,15 @@ class TrafficTest {
 
     @Test
     void closedTrafficStopsAtItsDeadline() {
-        var traffic = new ClosedTraffic(new Cursor(100, false), 1_000);
+        var traffic = new ClosedTraffic(new Cursor(100), 1_000);
         assertThat(traffic.isOver(999)).isFalse();
         assertThat(traffic.isOver(1_000)).isTrue();
     }
 
     @Test
-    void repeatingCursorWrapsAround() {
-        var cursor = new Cursor(3, true);
-        int[] dealt = new int[7];
-        for (int i = 0; i < dealt.length; i++) {
-            dealt[i] = cursor.take();
-        }
-        assertThat(dealt).containsExactly(0, 1, 2, 0, 1, 2, 0);
-        assertThat(cursor.isUsedUp()).isFalse();
-    }
-
-    @Test
     void openTrafficFollowsItsSchedule() {
-        var traffic = new OpenTraffic(
-                Schedule.even(1000, Duration.ofMillis(3)), new Cursor(10, false), 5_000_000, 1_000_000_000);
+        var traffic =
+                new OpenTraffic(Schedule.even(1000, Duration.ofMillis(3)), new Cursor(10), 5_000_000, 1_000_000_000);
         assertThat(traffic.nextDue(0)).isEqualTo(5_000_000);
         traffic.take(5_000_000);
         assertThat(traffic.nextDue(5_000_000)).isEqualTo(6_000_000);
@@ -55,7 +44,7 @@ class TrafficTest {
 
     @Test
     void openTrafficAbandonsUnsentRequestsAfterTheTimeout() {
-        var traffic = new OpenTraffic(Schedule.even(1000, Duration.ofMillis(4)), new Cursor(10, false), 0, 1_000_000);
+        var traffic = new OpenTraffic(Schedule.even(1000, Duration.ofMillis(4)), new Cursor(10), 0, 1_000_000);
         traffic.take(0);
         assertThat(traffic.isOver(3_999_999)).isFalse();
         assertThat(traffic.isOver(4_000_000)).isTrue();

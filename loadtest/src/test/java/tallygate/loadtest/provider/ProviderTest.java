@@ -69,16 +69,13 @@ class ProviderTest {
                     8,
                     Duration.ofSeconds(5));
             // The receiver recovers with the hundredth refusal.
-            var messages = new Driver.Messages(
-                    60,
-                    message -> {
-                        if (receiver.book().sums().requests() > 100) {
-                            receiver.behave(new Behaviour.Applies());
-                        }
-                        return StandardCharsets.US_ASCII.encode("POST / HTTP/1.1\r\nHost: x\r\nIdempotency-Key: "
-                                + message + "\r\nContent-Length: 0\r\n\r\n");
-                    },
-                    false);
+            var messages = new Driver.Messages(60, message -> {
+                if (receiver.book().sums().requests() > 100) {
+                    receiver.behave(new Behaviour.Applies());
+                }
+                return StandardCharsets.US_ASCII.encode(
+                        "POST / HTTP/1.1\r\nHost: x\r\nIdempotency-Key: " + message + "\r\nContent-Length: 0\r\n\r\n");
+            });
             var plan = ResendPlan.of("0.005s,0.01s,0.02s,0.02s,0.02s,0.02s,0.02s");
             Provider.Sent sent = new Provider(aim, System::nanoTime).send(messages, plan, 10_000);
             assertThat(sent.result().acknowledged()).isEqualTo(60);

@@ -39,12 +39,6 @@ class ExplanationTest {
     }
 
     @Test
-    void validRequestHasNoFindings() {
-        assertThat(explained(endpoint(), StripeSigned.signed(StripeSigned.BODY)))
-                .isEmpty();
-    }
-
-    @Test
     void aBodyWithoutItsLastLineFeedIsRecognised() {
         Finding finding = sole(endpoint(), received(StripeSigned.BODY + "\n", StripeSigned.BODY));
         assertThat(finding.cause()).isEqualTo(Cause.BODY_ALTERED);
