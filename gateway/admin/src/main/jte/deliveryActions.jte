@@ -19,4 +19,6 @@
 </form>
 @endfor
 @if(view.correction(isOwnPage ? "" : order).isPresent())!{String correction = view.correction(isOwnPage ? "" : order).get();}<a class="button" href="/tasks/${view.correctedTask().toString()}/correction?action=${correction}&amp;back=${LocalUrls.encode(context.address())}">${context.text(correction.equals("void") ? "ledger.void" : "ledger.undo-void")}…</a>@endif
-</div>@endif
+</div>
+@if(view.isVoidedButInShop())<p class="small soft">${context.text("order.void-stays")}</p>@endif
+@endif

@@ -33,6 +33,9 @@ final class ResendTaskHandler extends ActionHandler<ResendTask> {
         }
         Sentence summary = Sentence.of("effect.resend", action.task())
                 .append(TaskAmounts.summary(session, List.of(action.task())));
+        if (Corrections.isVoided(session, action.task())) {
+            summary = summary.append(Sentence.of("effect.resend-voided"));
+        }
         return new Proposal(ActionHandler.onTask(NAME, action.task()), action.version(), summary);
     }
 

@@ -48,7 +48,13 @@ public final class OperationsStore {
 
     /** Counts of items that need an operator, capped at 1,000. */
     public record Waiting(
-            int failed, int conflicts, int discrepancies, int deadLetters, int approvals, boolean hasSagas) {}
+            int failed,
+            int suspects,
+            int conflicts,
+            int discrepancies,
+            int deadLetters,
+            int approvals,
+            boolean hasSagas) {}
 
     /**
      * The fields of a failed task that grouping needs.
@@ -279,6 +285,7 @@ public final class OperationsStore {
                 "count waiting",
                 session -> new Waiting(
                         number(session, OperationsSql.WAIT_FAILED),
+                        number(session, OperationsSql.WAIT_SUSPECTS),
                         number(session, OperationsSql.WAIT_CONFLICTS),
                         number(session, OperationsSql.WAIT_DISCREPANCIES),
                         number(session, OperationsSql.WAIT_DEAD),

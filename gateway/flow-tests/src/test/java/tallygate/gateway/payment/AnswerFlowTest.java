@@ -313,6 +313,63 @@ class AnswerFlowTest {
 
         assertThat(approvals.find(request).orElseThrow().effect().english())
                 .contains("Amount: " + new Money(5000, "EUR").text() + ", " + new Money(-5000, "EUR").text() + ".");
+        console.signIn();
+        assertThat(Console.text(console.get("/approvals/" + request).body())).contains("Release: 2 deliveries");
+    }
+
+    @Test
+    void deliveriesThatARevokedKeyHoldsNeedAttentionUntilTheyAreReleased() throws Exception {
+        startWithApprovals();
+        gateway.receiver().respond("/orders", 500);
+        shop.checkout("A", 5000);
+        shop.approved(
+                "keys",
+                "revoke",
+                "--endpoint",
+                "shop",
+                "--key",
+                "secret-1",
+                "--from",
+                gateway.now().minusSeconds(60).toString());
+        gateway.receiver().respond("/orders", 200);
+        gateway.advance(ofMinutes(10));
+
+        console.signIn();
+        assertThat(Console.text(console.get("/alerts").body())).contains("Deliveries held for a revoked key: 1");
+        assertThat(gateway.command("status").out()).contains("revoked key");
+
+        String carrier = gateway.column("SELECT id FROM async_task WHERE effect_key = 'shop:paid:pi_A'")
+                .getFirst();
+        shop.approved("deliveries", "release", carrier);
+        gateway.advance(ofMinutes(1));
+
+        assertThat(gateway.receiver().requests("/orders")).hasSizeGreaterThan(1);
+        assertThat(Console.text(console.get("/alerts").body())).doesNotContain("held for a revoked key");
+        assertThat(gateway.command("status").out()).doesNotContain("revoked key");
+    }
+
+    @Test
+    void aDayStopsCountingAnAcceptedRowWhileAnotherIsOpen() throws Exception {
+        start("");
+        reconcile("A 45.00", "B 10.00");
+        String certificate = "SELECT body FROM completeness_certificate ORDER BY confirmed_at DESC, id DESC LIMIT 1";
+        assertThat(gateway.column(certificate).getFirst()).contains("the statement has EUR 55.00");
+
+        press(page("callback-missing"), "The shop has this payment");
+        gateway.advance(ofMinutes(3));
+
+        assertThat(gateway.column(certificate).getFirst()).contains("the statement has EUR 45.00");
+    }
+
+    @Test
+    void anApproverIsToldThatAResentPaymentWasVoided() throws Exception {
+        startWithApprovals();
+        shop.intent("A", 5000);
+        gateway.advance(ofSeconds(10));
+        assertThat(shop.approved("deliveries", "resend", shop.task("intent_A"))).doesNotContain("voided");
+        shop.approved("ledger", "void", shop.task("intent_A"));
+
+        assertThat(shop.approved("deliveries", "resend", shop.task("intent_A"))).contains("was voided");
     }
 
     @Test
@@ -714,9 +771,11 @@ class AnswerFlowTest {
         assertThat(gateway.command(undo).err()).contains("take that answer back");
         gateway.advance(ofSeconds(10));
         assertThat(received()).isEqualTo(before);
-        assertThat(order("A")).doesNotContain("undo-void");
+        assertThat(order("A")).doesNotContain("undo-void").contains(page(kind), "take that answer back");
 
         press(page(kind), "The shop does not have it after all");
+        assertThat(Console.text(console.get(page(kind)).body())).contains("voided", "undo it on the order's page");
+        assertThat(order("A")).doesNotContain("take that answer back");
         assertThat(order("A")).contains("undo-void");
         assertThat(gateway.command(undo).err()).isEmpty();
         gateway.advance(ofMinutes(4));

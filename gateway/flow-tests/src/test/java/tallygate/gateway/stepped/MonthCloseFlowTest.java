@@ -644,6 +644,23 @@ class MonthCloseFlowTest {
     }
 
     @Test
+    void aCompleteDayDoesNotHideAnEarlierOneThatIsNotReconciled() throws Exception {
+        pay("A", 4500, "eur", 0);
+        pay("B", 2000, "eur", 1);
+        upload("activity", ACTIVITY + charge("A", 46, "46.00,eur", 0) + charge("B", 20, "20.00,eur", 1));
+        gateway.advance(Duration.ofMinutes(2));
+        assertThat(gateway.get("/api/v1/alerts").body()).contains("not-reconciled");
+
+        JsonNode difference = open().getFirst();
+        json(gateway.post(
+                "/api/v1/discrepancies/" + difference.path("id").asText() + "/resolve",
+                "{\"version\":" + difference.path("version") + ",\"reason\":\"a tip\"}"));
+        gateway.advance(Duration.ofMinutes(2));
+
+        assertThat(gateway.get("/api/v1/alerts").body()).doesNotContain("not-reconciled");
+    }
+
+    @Test
     void noPaymentIsOverdueWhileHistoryIsLoading() throws Exception {
         gateway.node().gateway().setLoadingHistory(true);
         pay("A", 4500, "eur", 0);

@@ -39,6 +39,7 @@ public sealed interface Correction {
      *
      * @param task the one that a void or its undo must name
      * @param order the one that its payment is on
+     * @param isVoidedButInShop its void cannot be undone, because a person has said that the shop has its money
      */
-    record Target(TaskId task, String order, boolean canVoid, boolean canUndoVoid) {}
+    record Target(TaskId task, String order, boolean canVoid, boolean canUndoVoid, boolean isVoidedButInShop) {}
 }

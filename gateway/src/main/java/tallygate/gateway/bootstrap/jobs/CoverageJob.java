@@ -5,11 +5,15 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.bootstrap.factory.ConfiguredAccounts;
 import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.StoredCertificate;
 import tallygate.gateway.reconcile.books.Coverage;
+import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.store.ReportStore;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
@@ -18,7 +22,7 @@ import tallygate.gateway.runtime.RuntimeContext;
 final class CoverageJob {
     static final Duration INTERVAL = Duration.ofMinutes(1);
 
-    /** Bounds the search for a payment of an account that has none. */
+    /** How long an overdue payment is reported. After that, only its month's page shows it. */
     private static final Duration LOOK_BACK = Duration.ofDays(14);
 
     private final ConfiguredAccounts accounts;
@@ -59,12 +63,28 @@ final class CoverageJob {
         return NextRun.after(INTERVAL);
     }
 
+    /** Whether a day that is not complete has a payment. A later day that is complete says nothing about it. */
     private boolean isOverdue(Account account, Coverage coverage) {
         Instant due = runtime.clock().instant().minus(coverage.allowance());
-        Instant from = coverage.lastCompleteDay()
-                .map(day -> account.day(day).to())
-                .filter(due.minus(LOOK_BACK)::isBefore)
-                .orElse(due.minus(LOOK_BACK));
-        return store.firstEntry(account.source(), from, due).isPresent();
+        Instant from = due.minus(LOOK_BACK);
+        Optional<Instant> entry = store.firstEntry(account.source(), from, due);
+        if (entry.isEmpty()) {
+            return false;
+        }
+        Map<LocalDate, Boolean> isComplete =
+                store.certificates(account.source(), new Period(account.dayOf(from), account.dayOf(due))).stream()
+                        .collect(Collectors.toMap(
+                                StoredCertificate::day, StoredCertificate::isComplete, Boolean::logicalAnd));
+        while (entry.isPresent()) {
+            LocalDate day = account.dayOf(entry.get());
+            if (!isComplete.getOrDefault(day, false)) {
+                return true;
+            }
+            while (isComplete.getOrDefault(day, false)) {
+                day = day.plusDays(1);
+            }
+            entry = store.firstEntry(account.source(), account.day(day).from(), due);
+        }
+        return false;
     }
 }

@@ -123,6 +123,9 @@ public final class ApprovalPages {
 
     public static String title(PageContext context, Approval approval) {
         Approval.Action action = approval.action();
+        if (action.objectType().equals("tasks")) {
+            return context.text("approval.title-of-tasks", context.label("action", action.name()), action.objectId());
+        }
         return context.text(
                 "approval.title",
                 context.label("action", action.name()),

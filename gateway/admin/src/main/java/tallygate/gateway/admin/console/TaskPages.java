@@ -31,6 +31,8 @@ import tallygate.gateway.admin.web.ValueType;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.ledger.EffectKey;
+import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.operations.TimelineEntry;
@@ -186,15 +188,18 @@ public final class TaskPages {
                 || finding.kind().equals(LedgerFindings.BOOKED_BY_HAND);
     }
 
-    /** An answer is all that is known of an order without a payment, and of money that the ledger lacks. */
+    /** An answer is all that is known of an order without a payment, and of money that the ledger lacks or has reversed. */
     private List<DiscrepancyRow> answeredOutsideLedger(PaymentListApi.Order order) {
-        Set<String> entered = order.ledger().entries().stream()
-                .map(entry -> EffectKeys.effect(entry.effectKey()))
-                .collect(Collectors.toSet());
+        Map<String, Long> entered = order.ledger().entries().stream()
+                .collect(Collectors.toMap(
+                        entry -> EntryRules.correctedEffect(EffectKey.parse(EffectKeys.effect(entry.effectKey())))
+                                .toString(),
+                        entry -> entry.amount().minor(),
+                        Long::sum));
         return orders.answeredOf(order.id()).stream()
                 .filter(row -> order.summary().isEmpty()
                         || (AdjustmentPlanner.acceptance(row).isPresent()
-                                && !entered.contains(row.finding().reference())))
+                                && entered.getOrDefault(row.finding().reference(), 0L) == 0))
                 .toList();
     }
 

@@ -17,6 +17,7 @@ import tallygate.callback.provider.HeldKey;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alert.Severity;
 import tallygate.gateway.alert.AlertKind;
+import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
@@ -139,6 +140,8 @@ public final class KeyExpiryMonitor {
                         "slot",
                         expiry.key().slot(),
                         "ends",
-                        expiry.end().toString()));
+                        expiry.end().toString(),
+                        AlertWording.REASON,
+                        hasSuccessor(expiry) ? "has-successor" : "no-successor"));
     }
 }

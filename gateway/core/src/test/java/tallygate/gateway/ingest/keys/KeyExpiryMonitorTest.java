@@ -15,8 +15,10 @@ import tallygate.callback.CallbackResponse;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.HeldKey;
 import tallygate.callback.provider.VerificationResult;
+import tallygate.config.text.Language;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alert.Severity;
+import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.ingest.TestClock;
 import tallygate.gateway.ingest.endpoint.Endpoint;
@@ -112,6 +114,13 @@ class KeyExpiryMonitorTest {
         monitor.check(table(expiring("certificates[A]", Duration.ofHours(3)), endless("certificates[B]")));
         assertThat(open.get("shop certificates[A]").severity()).isEqualTo(Severity.NOTICE);
         assertThat(open.get("shop certificates[A]").summary()).contains("a successor is configured");
+        assertThat(new AlertWording(Language.ENGLISH)
+                        .describe(
+                                "key-ends",
+                                "shop",
+                                "",
+                                open.get("shop certificates[A]").facts()))
+                .contains("Remove the old one");
     }
 
     @Test

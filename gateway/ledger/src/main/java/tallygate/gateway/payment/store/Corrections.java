@@ -96,10 +96,20 @@ public final class Corrections {
                                         && obstacle(session, named, payment, new Correction.VoidMovement())
                                                 .isEmpty(),
                                 obstacle(session, named, payment, new Correction.UndoVoid())
-                                        .isEmpty()));
+                                        .isEmpty(),
+                                payment.isVoided(named.event().id()) && isSaidToBeInShop(session, named, payment)));
             }
         }
         return targets;
+    }
+
+    /** False also if the task's payment is damaged. */
+    public static boolean isVoided(JdbcSession session, TaskId id) throws SQLException {
+        Optional<PaymentTask> task = task(session, false, id);
+        return task.isPresent()
+                && BookingTransaction.tryDryRun(session, false, task.get())
+                        .filter(payment -> payment.isVoided(task.get().event().id()))
+                        .isPresent();
     }
 
     /** For the task that has brought a moved entry to its order, the task of the provider's event, which stays behind. */

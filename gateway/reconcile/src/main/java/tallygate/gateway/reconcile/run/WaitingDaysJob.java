@@ -24,8 +24,9 @@ import tallygate.gateway.reconcile.store.ReportStore;
 import tallygate.gateway.runtime.NextRun;
 
 /**
- * Reconciles an incomplete day again once the deliveries or late webhooks that it waited for are done, or the order of
- * one of its discrepancies has changed. Reconciles any day again whose ledger has changed, such as by a void.
+ * Reconciles an incomplete day again once the deliveries or late webhooks that it waited for are done, or one of its
+ * discrepancies was accepted, or concerns an order that has changed.
+ * Reconciles any day again whose ledger has changed, such as by a void.
  */
 public final class WaitingDaysJob {
     public static final Duration INTERVAL = Duration.ofSeconds(5);

@@ -112,21 +112,29 @@ public final class ReportStore {
             CertificateSql.LATEST + " AND c.is_complete = 0 AND c.confirmed_at > UTC_TIMESTAMP(3) - INTERVAL 100 DAY";
 
     /** A delivery that is merely retried has changed nothing. */
-    private static final String CHANGED_DAYS =
-            """
-            SELECT d.source, d.bill_day, MAX(IF(c.changed_at > d.seen_at, c.changed_at, NULL)) AS last_change,
-                   MAX(d.kind IN ('callback-missing', 'refund-unknown', 'refund-without-payment', 'dispute-unknown', 'refund-failed')) AS lacks_money
-              FROM (SELECT o.id, GREATEST(
-                           COALESCE((SELECT MAX(t.updated_at) FROM async_task t FORCE INDEX (k_biz) WHERE t.biz_id = o.biz_id AND o.biz_id <> '' AND %1$s), o.seen_at),
-                           COALESCE((SELECT t.updated_at FROM async_task t WHERE t.id = o.task_id AND %1$s), o.seen_at),
-                           COALESCE((SELECT t.updated_at FROM async_task t WHERE t.effect_key = CONCAT(o.source, ':', o.reference) AND %1$s), o.seen_at)) AS changed_at
-                      FROM discrepancy o
-                     WHERE o.status IN ({discrepancy.open}, {discrepancy.in_work}) AND o.bill_day IS NOT NULL
-                     LIMIT 100000) c
-              STRAIGHT_JOIN discrepancy d ON d.id = c.id
-             GROUP BY d.source, d.bill_day
-            HAVING last_change IS NOT NULL
-            """.formatted("(t.status IN ({task.success}, {task.compensated}) OR t.attempts = 0)");
+    private static final String CHANGED_DAYS = """
+        SELECT d.source, d.bill_day, MAX(IF(c.changed_at > d.seen_at, c.changed_at, NULL)) AS last_change,
+               MAX(d.kind IN ('callback-missing', 'refund-unknown', 'refund-without-payment', 'dispute-unknown', 'refund-failed')) AS lacks_money
+          FROM (SELECT o.id, GREATEST(
+                       COALESCE((SELECT MAX(t.updated_at) FROM async_task t FORCE INDEX (k_biz) WHERE t.biz_id = o.biz_id AND o.biz_id <> '' AND %1$s), o.seen_at),
+                       COALESCE((SELECT t.updated_at FROM async_task t WHERE t.id = o.task_id AND %1$s), o.seen_at),
+                       COALESCE((SELECT t.updated_at FROM async_task t WHERE t.effect_key = CONCAT(o.source, ':', o.reference) AND %1$s), o.seen_at)) AS changed_at
+                  FROM discrepancy o
+                 WHERE o.status IN ({discrepancy.open}, {discrepancy.in_work}) AND o.bill_day IS NOT NULL
+                 LIMIT 100000) c
+          STRAIGHT_JOIN discrepancy d ON d.id = c.id
+         GROUP BY d.source, d.bill_day
+        HAVING last_change IS NOT NULL
+         UNION ALL
+        SELECT d.source, d.bill_day, MAX(d.updated_at), TRUE
+          FROM (%2$s) l
+          STRAIGHT_JOIN discrepancy d FORCE INDEX (k_day) ON d.bill_day = l.bill_day AND d.source = l.source
+         WHERE d.updated_at > GREATEST(l.confirmed_at, UTC_TIMESTAMP(3) - INTERVAL 1 DAY) %3$s
+         GROUP BY d.source, d.bill_day
+        """.formatted(
+                    "(t.status IN ({task.success}, {task.compensated}) OR t.attempts = 0)",
+                    INCOMPLETE.replace("c.body, ", ""),
+                    IS_ACCEPTED);
 
     /** A day may lie 14 hours either side of UTC. */
     private static final String WITH_LATE_ENTRIES = """
@@ -501,7 +509,10 @@ public final class ReportStore {
                         .map(row -> row.date("bill_day"), row -> row.getLong("open_count")));
     }
 
-    /** The days with an open discrepancy whose movement or order has changed since a run last found it. */
+    /**
+     * The days with an open discrepancy whose movement or order has changed since a run last found it, and the
+     * incomplete days of which a person has lately accepted one.
+     */
     public List<ChangedDay> changedDays() {
         return transactor.list("changed days", ReportStore::changedDay, CHANGED_DAYS);
     }

@@ -62,8 +62,7 @@ class ReconciliationTest extends ReconcileRig {
                 .contains(
                         "more than we booked",
                         "Deliveries that have failed: 1.",
-                        "Payments, without accepted rows and unfinished deliveries: the statement has CNY 88.00, we"
-                                + " booked CNY 0.00.");
+                        "Payments: the statement has CNY 88.00, we booked CNY 0.00 without the unfinished deliveries.");
         assertThat(discrepancies()).containsExactly("amount-over paid:420001");
     }
 

@@ -64,6 +64,11 @@ public record DeliveryView(
         return target.filter(Correction.Target::canUndoVoid).isPresent();
     }
 
+    /** Its void cannot be undone, because someone has said that the shop has its money. */
+    public boolean isVoidedButInShop() {
+        return target.filter(Correction.Target::isVoidedButInShop).isPresent();
+    }
+
     /** Where an event came from that no webhook brought. */
     public String recovery(PageContext context) {
         return context.text(

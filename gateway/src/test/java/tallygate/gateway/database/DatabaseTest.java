@@ -1,4 +1,4 @@
-package tallygate.gateway.admin.store;
+package tallygate.gateway.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,14 +10,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
-import tallygate.gateway.database.LedgerStoreRig;
-import tallygate.gateway.database.TestDatabases;
-import tallygate.gateway.discrepancy.store.MySqlDiscrepancyStore;
 import tallygate.gateway.jdbc.Codes;
-import tallygate.gateway.reconcile.store.OrderStore;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.SagaId;
-import tallygate.gateway.saga.sql.MySqlSagaStore;
 import tallygate.gateway.saga.store.NewSaga;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.Samples;
@@ -26,11 +21,11 @@ import tallygate.gateway.task.admin.ChangeResult;
 
 /** Stores see the tables of other modules through what the wiring passes in. */
 @Tag("mysql")
-class AdminStoresTest {
+class DatabaseTest {
     private static final Actor OPERATOR = new Actor("operator", "test");
 
     @AutoClose
-    private final LedgerStoreRig rig = new LedgerStoreRig(TestDatabases.embedded());
+    private final GatewayStoreRig rig = new GatewayStoreRig(TestDatabases.embedded());
 
     @Test
     void aSagaIsWorkUnlessItWaits() {
@@ -58,9 +53,9 @@ class AdminStoresTest {
 
     @Test
     void resumingARouteRecordsItsPauseOnce() {
-        rig.lanes().pause("orders", OPERATOR, "deployment");
-        rig.lanes().resume("orders", OPERATOR, "done");
-        rig.lanes().resume("orders", OPERATOR, "again");
+        rig.stores().lanes().pause("orders", OPERATOR, "deployment");
+        rig.stores().lanes().resume("orders", OPERATOR, "done");
+        rig.stores().lanes().resume("orders", OPERATOR, "again");
 
         assertThat(rig.number("SELECT COUNT(*) FROM saga_pause WHERE route = 'orders'"))
                 .isOne();
@@ -75,8 +70,9 @@ class AdminStoresTest {
             VALUES ('shop-stripe', 'old', '2020-01-01', %d, 'operator')
             """.formatted(suspect.value()));
 
-        assertThat(rig.admin().release(suspect, OPERATOR, "checked")).isInstanceOf(ChangeResult.NeedsApproval.class);
-        assertThat(rig.admin().release(later, OPERATOR, "checked")).isInstanceOf(ChangeResult.Made.class);
+        assertThat(rig.stores().admin().release(suspect, OPERATOR, "checked"))
+                .isInstanceOf(ChangeResult.NeedsApproval.class);
+        assertThat(rig.stores().admin().release(later, OPERATOR, "checked")).isInstanceOf(ChangeResult.Made.class);
     }
 
     @Test
@@ -86,8 +82,7 @@ class AdminStoresTest {
         rig.execute("INSERT INTO saga_claim (saga_row, last_payment, currency, amount_minor) SELECT id, 0, 'EUR', 1200"
                 + " FROM saga_instance");
 
-        assertThat(new OrderStore(rig.connections().pool(), _ -> Map.of()).sagaTotals(List.of("A", "B")))
-                .isEqualTo(Map.of("A", Map.of("EUR", 1200L)));
+        assertThat(rig.stores().orders().sagaTotals(List.of("A", "B"))).isEqualTo(Map.of("A", Map.of("EUR", 1200L)));
     }
 
     private void startSaga() {
@@ -98,8 +93,7 @@ class AdminStoresTest {
                 SagaDefinition.Lock.WAIT,
                 new byte[] {'{', '}'},
                 Optional.empty());
-        new MySqlSagaStore(rig.connections().urgent(), rig.connections().cipher(), MySqlDiscrepancyStore.WRITER)
-                .start(saga, Optional.empty());
+        rig.stores().sagas().start(saga, Optional.empty());
     }
 
     private TaskId held(String event) {
@@ -110,6 +104,6 @@ class AdminStoresTest {
     }
 
     private boolean hasWork() {
-        return rig.nodes().activity().hasUnfinishedWork();
+        return rig.stores().nodes().activity().hasUnfinishedWork();
     }
 }
