@@ -89,7 +89,7 @@ final class FundLines {
         this.account = account;
         this.period = period;
         this.bills = new TradeFunds(stores, account);
-        this.hasNextBill = bills.hasBill(period.last().plusDays(1), true);
+        this.hasNextBill = bills.hasFundStatement(period.last().plusDays(1));
     }
 
     /** @param groups the period's trade rows */

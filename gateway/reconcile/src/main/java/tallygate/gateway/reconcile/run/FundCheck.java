@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.StatementStore;
@@ -22,8 +23,13 @@ import tallygate.gateway.reconcile.store.FundStore.Moved;
 import tallygate.gateway.reconcile.store.FundStore.Movement;
 
 /**
- * Compares a day's fund statement with its trade statement: settled amounts and fees. It stores the day's balances
- * for {@link Balances} to check, and changes no task.
+ * Compares a day's two statements from WeChat Pay or Alipay. The <em>trade statement</em> lists payments and refunds
+ * with their fees. The <em>fund statement</em> lists what has entered and left the merchant's balance. For example, a
+ * payment of 88.00 with a fee of 0.06 must appear there as +88.00 and -0.06, perhaps on the next day. The two share the
+ * provider's id of the payment or refund, called {@code business} here, and {@link Booked} is what trade statements say
+ * of such an id.
+ *
+ * <p>It also stores the day's balances for {@link Balances} to check, and changes no task.
  */
 final class FundCheck {
     private static final int CHUNK = 256;
@@ -35,8 +41,15 @@ final class FundCheck {
     private final DiscrepancyTracker tracker;
     private final Consumer<String> counter;
     private final TradeFunds bills;
+
+    /** The kind and reference of each discrepancy that this run has found. */
     private final Set<String> found = new HashSet<>();
-    private final Set<String> checked = new HashSet<>();
+
+    /** The references whose amounts this run has compared. */
+    private final Set<String> compared = new HashSet<>();
+
+    /** The references that have a movement in the day's fund statement. Their trade rows may be of another day. */
+    private final Set<String> inFundStatement = new HashSet<>();
 
     /** False for a merchant whose fees leave a separate account, which has its own bill. */
     private boolean hasPaymentFees;
@@ -57,27 +70,32 @@ final class FundCheck {
     }
 
     void run() {
-        if (!bills.hasBill(day, true)) {
+        if (!bills.hasFundStatement(day)) {
             return;
         }
         hasPaymentFees = hasDroppedRows();
         checkMovements();
-        if (bills.hasBill(day, false)) {
+        if (bills.hasTradeStatement(day)) {
             checkTradeRows();
         }
-        for (DiscrepancyKind kind : List.of(
-                DiscrepancyKind.FUND_MISSING,
-                DiscrepancyKind.FUND_UNKNOWN,
-                DiscrepancyKind.FUND_DIFFERS,
-                DiscrepancyKind.FUND_FEE)) {
-            String code = kind.code();
-            tracker.references(code).stream()
-                    .filter(reference -> checked.contains(reference) && !found.contains(code + reference))
-                    .forEach(reference -> tracker.settle(reference, code::equals, "agrees", day));
-        }
+        Predicate<String> wasSeen = reference -> compared.contains(reference) || inFundStatement.contains(reference);
+        closeUnlessFound(DiscrepancyKind.FUND_MISSING, wasSeen);
+        closeUnlessFound(DiscrepancyKind.FUND_UNKNOWN, wasSeen);
+        closeUnlessFound(DiscrepancyKind.FUND_DIFFERS, compared::contains);
+        closeUnlessFound(DiscrepancyKind.FUND_FEE, compared::contains);
     }
 
-    /** Earlier versions dropped a fee that had its payment's flow number, which must not pass for a fee account. */
+    private void closeUnlessFound(DiscrepancyKind kind, Predicate<String> wasChecked) {
+        String code = kind.code();
+        tracker.references(code).stream()
+                .filter(reference -> wasChecked.test(reference) && !found.contains(code + reference))
+                .forEach(reference -> tracker.settle(reference, code::equals, "agrees", day));
+    }
+
+    /**
+     * Whether a file has more rows than were stored for the day. Earlier versions dropped a fee that had the same row id
+     * as its payment. Such a day seems to have no fees, but its merchant has no separate account for them.
+     */
     private boolean hasDroppedRows() {
         List<StatementStore.StoredFile> files = stores.statements().files(account.source(), day).stream()
                 .filter(StatementStore.StoredFile::isFund)
@@ -88,7 +106,7 @@ final class FundCheck {
     }
 
     private void checkMovements() {
-        boolean hasTradeStatements = bills.hasBill(day, false) && bills.hasBill(day.minusDays(1), false);
+        boolean hasTradeStatements = bills.hasTradeStatement(day) && bills.hasTradeStatement(day.minusDays(1));
         BalanceColumn balances = new BalanceColumn();
         List<Movement> chunk = stores.funds().movements(account.source(), day, 0, 0, CHUNK);
         while (!chunk.isEmpty()) {
@@ -120,7 +138,7 @@ final class FundCheck {
                 bills.booked(ofAnOrder.stream().map(Movement::business).toList());
         for (Movement one : ofAnOrder) {
             String reference = reference(one.kind(), one.business());
-            checked.add(reference);
+            inFundStatement.add(reference);
             if (!booked.getOrDefault(one.business(), Map.of()).containsKey(one.kind())) {
                 var finding = new Findings.Fund(
                         reference, one.line(), one.business(), OptionalLong.empty(), one.amountMinor(), one.currency());
@@ -131,7 +149,7 @@ final class FundCheck {
 
     /** Compares the day's trade rows with their balance movements of any day. */
     private void checkTradeRows() {
-        boolean hasNextDay = bills.hasBill(day.plusDays(1), true);
+        boolean hasNextDay = bills.hasFundStatement(day.plusDays(1));
         stores.statements().pages(account.source(), day, CHUNK).forEach(chunk -> {
             List<StatementRow> rows = chunk.stream()
                     .map(StoredStatementRow::row)
@@ -150,14 +168,15 @@ final class FundCheck {
         });
     }
 
-    /** Refunds that share their payment's id are compared as one sum, which must wait for the fund bill of the last. */
+    /**
+     * Refunds that share their payment's id are compared as one sum. That sum is complete only once there is a fund
+     * statement for the day of each refund.
+     */
     private boolean hasBillsAfterAllRows(StatementRow row) {
         return stores.statements().rowsNaming(account.source(), List.of(bills.business(row))).stream()
                 .filter(other -> other.row().kind() == row.kind())
-                .allMatch(other -> bills.hasBill(
-                        other.day()
-                                .plusDays(bills.isJustBeforeMidnight(other.row().occurredAt()) ? 1 : 0),
-                        true));
+                .allMatch(other -> bills.hasFundStatement(other.day()
+                        .plusDays(bills.isJustBeforeMidnight(other.row().occurredAt()) ? 1 : 0)));
     }
 
     private static String reference(RowKind kind, String business) {
@@ -167,10 +186,9 @@ final class FundCheck {
     private void compare(StatementRow row, Map<RowKind, Moved> moved, Booked booked, boolean hasNextDay) {
         Optional<BigDecimal> net = booked.net();
         String reference = reference(row.kind(), bills.business(row));
-        if (net.isEmpty() || !checked.add(reference + ":booked")) {
+        if (net.isEmpty() || !compared.add(reference)) {
             return;
         }
-        checked.add(reference);
         BigDecimal fee = booked.fee().orElse(BigDecimal.ZERO);
         long settled = minor(net.get().add(fee));
         Moved money = moved.getOrDefault(row.kind(), NOTHING);

@@ -53,7 +53,15 @@ public final class TradeFunds {
         return !account.dayOf(time.plus(DELAY)).equals(account.dayOf(time));
     }
 
-    public boolean hasBill(LocalDate day, boolean isFund) {
+    public boolean hasFundStatement(LocalDate day) {
+        return hasStatement(day, true);
+    }
+
+    public boolean hasTradeStatement(LocalDate day) {
+        return hasStatement(day, false);
+    }
+
+    private boolean hasStatement(LocalDate day, boolean isFund) {
         return stores.statements().files(account.source(), day).stream()
                 .anyMatch(file -> file.isImported() && file.isFund() == isFund);
     }

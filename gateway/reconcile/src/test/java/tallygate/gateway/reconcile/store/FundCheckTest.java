@@ -3,6 +3,7 @@ package tallygate.gateway.reconcile.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.payment.store.LedgerStore;
@@ -191,6 +194,38 @@ class FundCheckTest extends ReconcileRig {
                 "0.50");
         run();
         assertThat(discrepancies()).containsExactly("fund-fee fund:paid:420001");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"87.00, 0.06, fund-differs", "88.00, 0.60, fund-fee"})
+    void theDayOnWhichTheMoneyMovedDoesNotCloseItsDifference(String amount, String fee, String kind) throws Exception {
+        onePaid();
+        fund(DAY, List.of(), "0", "0", "0.00", "0", "0.00");
+        importStatement(DAY.plusDays(1), List.of(), "0", "0.00", "0.00", "0.00", "0.00000", "0.00", "0.00");
+        BigDecimal balance = new BigDecimal(amount).add(new BigDecimal("1000"));
+        fund(
+                DAY.plusDays(1),
+                List.of(
+                        StatementFixtures.wechatMoved(
+                                "2026-05-03 00:00:01", "420001", "F1", "交易", "收入", amount + " " + balance),
+                        StatementFixtures.wechatMoved(
+                                "2026-05-03 00:00:01",
+                                "420001",
+                                "F2",
+                                "扣除交易手续费",
+                                "支出",
+                                fee + " " + balance.subtract(new BigDecimal(fee)))),
+                "2",
+                "1",
+                amount,
+                "1",
+                fee);
+        run();
+        assertThat(discrepancies()).containsExactly(kind + " fund:paid:420001");
+
+        run(DAY.plusDays(1), Account.RecoveryMode.NEVER);
+
+        assertThat(discrepancies()).containsExactly(kind + " fund:paid:420001");
     }
 
     @Test
