@@ -87,8 +87,6 @@
     <flows.jit>1</flows.jit>
     <!-- A module whose test classes later modules use sets this to false. -->
     <test-jar.skip>true</test-jar.skip>
-    <!-- A module with microbenchmarks sets this to false. -->
-    <jmh.skip>true</jmh.skip>
     <jmh>.*</jmh>
     <!-- A module whose dependencies are shipped sets these to false. -->
     <license.skipAddThirdParty>true</license.skipAddThirdParty>
@@ -435,14 +433,12 @@
           <configuration><skip>true</skip><executable>${java.home}/bin/java</executable></configuration>
           <executions>
             <execution>
-              <!-- Runs microbenchmarks, by hand: mvn -pl MODULE -am test-compile exec:exec@jmh -Djmh=NAME -->
+              <!-- Runs microbenchmarks, by hand: mvn -pl MODULE test-compile exec:exec@jmh -Djmh=NAME -->
               <id>jmh</id>
               <configuration>
-                <skip>${jmh.skip}</skip>
+                <skip>false</skip>
                 <classpathScope>test</classpathScope>
                 <commandlineArgs>-classpath %classpath org.openjdk.jmh.Main ${jmh}</commandlineArgs>
-                <!-- JMH exits with 1 in a module that has no benchmark of that name. -->
-                <successCodes><successCode>0</successCode><successCode>1</successCode></successCodes>
               </configuration>
             </execution>
           </executions>

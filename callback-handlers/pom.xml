@@ -33,7 +33,6 @@
   </dependencies>
 
   <properties>
-    <jmh.skip>false</jmh.skip>
     <test-jar.skip>false</test-jar.skip>
   </properties>
 

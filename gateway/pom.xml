@@ -15,7 +15,6 @@
     <!-- Compiling this module takes long enough for the optimizing JIT compiler to pay off, on an otherwise idle core. -->
     <javac.jit>4</javac.jit>
     <forkCount>2</forkCount>
-    <jmh.skip>false</jmh.skip>
     <license.skipAddThirdParty>false</license.skipAddThirdParty>
     <cyclonedx.skip>false</cyclonedx.skip>
   </properties>

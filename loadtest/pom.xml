@@ -9,7 +9,6 @@
   <description>Load driver, and simulated providers and receivers.</description>
 
   <properties>
-    <jmh.skip>false</jmh.skip>
     <cyclonedx.skip>false</cyclonedx.skip>
   </properties>
 
