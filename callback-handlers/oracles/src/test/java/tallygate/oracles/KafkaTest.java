@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
 import tallygate.callback.Sentence;
+import tallygate.callback.handler.BrokerAccess;
 import tallygate.callback.handler.DoneWhen;
 import tallygate.callback.handler.Handler;
 import tallygate.callback.handler.HandlerTools;
@@ -369,7 +370,7 @@ class KafkaTest {
 
             need.provide(config.topic());
             eventually(() ->
-                    assertThat(KafkaAccess.check(config)).isEqualTo(new KafkaAccess(List.of(), Optional.empty())));
+                    assertThat(KafkaAccess.check(config)).isEqualTo(new BrokerAccess(List.of(), Optional.empty())));
         }
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.servers()))) {
             assertThat(admin.listGroups().all().get())
@@ -385,7 +386,7 @@ class KafkaTest {
                 .extracting(Sentence::english)
                 .containsExactly("the brokers rejected the credentials");
 
-        KafkaAccess absent = KafkaAccess.check(
+        BrokerAccess absent = KafkaAccess.check(
                 new KafkaConfig("no-port", "t", Map.of(), result(Duration.ZERO), Duration.ofSeconds(1)));
         assertThat(absent.missing()).isEmpty();
         assertThat(absent.unchecked()).isPresent();

@@ -71,7 +71,7 @@ final class AmqpLinks implements AutoCloseable {
         return config.doneWhen() instanceof DoneWhen.Result;
     }
 
-    private static ConnectionFactory factory(AmqpConfig config) {
+    static ConnectionFactory factory(AmqpConfig config) {
         var factory = new ConnectionFactory();
         try {
             ServerAddress server = ServerAddress.of(config.server());

@@ -23,19 +23,16 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import tallygate.callback.Sentence;
 
-/**
- * Whether the gateway has the topics and rights that it needs. The check sends no record and joins no group.
- *
- * @param missing what the brokers say is missing, in the words that deliveries would have as their error
- * @param unchecked why the check did not finish
- */
-public record KafkaAccess(List<Sentence> missing, Optional<String> unchecked) {
+/** Checks that the gateway has the topics and rights that it needs. It sends no record and joins no group. */
+public final class KafkaAccess {
     /** For each call. The first also connects and logs in, in a process that has just started. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     static final Sentence BAD_CREDENTIALS = Sentence.of("outcome.kafka-login");
 
-    public static KafkaAccess check(KafkaConfig config) throws InterruptedException {
+    private KafkaAccess() {}
+
+    public static BrokerAccess check(KafkaConfig config) throws InterruptedException {
         List<Sentence> missing = new ArrayList<>();
         try {
             Admin admin = Admin.create(settings(config));
@@ -52,11 +49,11 @@ public record KafkaAccess(List<Sentence> missing, Optional<String> unchecked) {
             }
         } catch (ExecutionException | KafkaException e) {
             if (!(e.getCause() instanceof AuthenticationException)) {
-                return new KafkaAccess(List.copyOf(missing), Optional.of(KafkaTopic.reason(e)));
+                return new BrokerAccess(List.copyOf(missing), Optional.of(KafkaTopic.reason(e)));
             }
             missing.add(BAD_CREDENTIALS);
         }
-        return new KafkaAccess(List.copyOf(missing), Optional.empty());
+        return new BrokerAccess(List.copyOf(missing), Optional.empty());
     }
 
     private static Map<String, Object> settings(KafkaConfig config) {

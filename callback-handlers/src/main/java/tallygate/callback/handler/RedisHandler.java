@@ -52,7 +52,7 @@ final class RedisHandler implements Handler {
         }
     }
 
-    private static boolean isTransient(JedisDataException e) {
+    static boolean isTransient(JedisDataException e) {
         return Stream.of("READONLY", "OOM", "LOADING", "MISCONF", "BUSY")
                 .anyMatch(String.valueOf(e.getMessage())::startsWith);
     }

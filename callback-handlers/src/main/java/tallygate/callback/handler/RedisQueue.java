@@ -85,7 +85,7 @@ final class RedisQueue implements AutoCloseable {
         loops.forEach(Thread::start);
     }
 
-    private static RedisClient client(RedisConfig config) {
+    static RedisClient client(RedisConfig config) {
         int millis = (int) config.timeout().toMillis();
         ServerAddress address = ServerAddress.of(config.server());
         var settings = DefaultJedisClientConfig.builder()

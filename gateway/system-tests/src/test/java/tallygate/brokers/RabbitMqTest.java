@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.callback.Outcome;
 import tallygate.callback.ShopReason;
 import tallygate.callback.handler.AmqpConfig;
+import tallygate.callback.handler.BrokerAccess;
 import tallygate.callback.handler.DoneWhen;
 import tallygate.callback.handler.Handler;
 import tallygate.callback.handler.HandlerTools;
@@ -75,6 +76,28 @@ class RabbitMqTest {
         for (AutoCloseable each : open.reversed()) {
             each.close();
         }
+    }
+
+    @Test
+    void aCheckTellsAWrongPasswordFromABrokerThatIsAway() {
+        URI right = server.orElseThrow().uri();
+        assertThat(check(right)).isEqualTo(new BrokerAccess(List.of(), Optional.empty()));
+
+        BrokerAccess refused = check(URI.create("amqp://nobody:wrong-password@127.0.0.1:" + right.getPort()));
+        assertThat(refused.missing()).singleElement().asString().doesNotContain("wrong-password");
+
+        BrokerAccess away = check(URI.create("amqp://127.0.0.1:" + TestPorts.next()));
+        assertThat(away.missing()).isEmpty();
+        assertThat(away.unchecked()).isPresent();
+    }
+
+    private BrokerAccess check(URI uri) {
+        return BrokerAccess.check(new AmqpConfig(
+                uri,
+                Optional.empty(),
+                new AmqpConfig.Queues("x", queue, Duration.ofSeconds(1), true, Optional.empty()),
+                new DoneWhen.Published(),
+                Duration.ofSeconds(5)));
     }
 
     private Handler handler(DoneWhen doneWhen) {

@@ -25,6 +25,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClient;
 import tallygate.callback.Outcome;
 import tallygate.callback.ShopReason;
+import tallygate.callback.handler.BrokerAccess;
 import tallygate.callback.handler.DoneWhen;
 import tallygate.callback.handler.Handler;
 import tallygate.callback.handler.HandlerTools;
@@ -69,6 +70,23 @@ class RedisTest {
         for (AutoCloseable each : open.reversed()) {
             each.close();
         }
+    }
+
+    @Test
+    void aCheckTellsAWrongPasswordFromABrokerThatIsAway() {
+        URI right = server.orElseThrow().uri();
+        assertThat(check(right)).isEqualTo(new BrokerAccess(List.of(), Optional.empty()));
+
+        BrokerAccess refused = check(URI.create("redis://nobody:wrong-password@127.0.0.1:" + right.getPort()));
+        assertThat(refused.missing()).singleElement().asString().doesNotContain("wrong-password");
+
+        BrokerAccess away = check(URI.create("redis://127.0.0.1:" + TestPorts.next()));
+        assertThat(away.missing()).isEmpty();
+        assertThat(away.unchecked()).isPresent();
+    }
+
+    private BrokerAccess check(URI uri) {
+        return BrokerAccess.check(new RedisConfig(uri, queue, new DoneWhen.Published(), Duration.ofSeconds(10)));
     }
 
     private Handler handler(DoneWhen doneWhen) {

@@ -2,11 +2,14 @@ package tallygate.gateway.stepped;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.gateway.cli.TestCommands;
 
 /** Samples from {@code sign} never count as live money. */
 class SampleFlowTest {
@@ -36,6 +39,36 @@ class SampleFlowTest {
                     .isEqualTo(delivered);
             assertThat(gateway.receiver().requests("/orders"))
                     .allMatch(request -> request.json().path("test").asBoolean());
+        }
+    }
+
+    @Test
+    void signSaysWhatBecameOfItsPayment(@TempDir Path folder) throws Exception {
+        try (var gateway = new SteppedGateway(folder, """
+            endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders }]
+            routes: { orders: { handler: { kind: http, url: "RECEIVER/orders" } } }
+            """)) {
+            String management = gateway.node().managementUrl().substring("http://".length());
+            Path config = Files.writeString(
+                    folder.resolve("sign.yaml"),
+                    Files.readString(gateway.configFile())
+                            .replace(
+                                    "127.0.0.1:0",
+                                    "127.0.0.1:" + gateway.node().gateway().callbackPort())
+                            .replace("server: {", "server: { management: { bind: \"" + management + "\" },"));
+
+            gateway.whileNodesWork(() -> assertThat(TestCommands.run(
+                                    "sign",
+                                    "--config=" + config,
+                                    "--endpoint=shop",
+                                    "--order=A",
+                                    "--amount-minor=5000",
+                                    "--currency=EUR",
+                                    "--at=" + gateway.now(),
+                                    "--send")
+                            .out())
+                    .startsWith("200")
+                    .contains("Order A: paid (test)", "50.00", "delivered"));
         }
     }
 

@@ -27,6 +27,7 @@ import tallygate.config.HttpHandlerConfig;
 import tallygate.config.KafkaHandlerConfig;
 import tallygate.config.LocalHandlerConfig;
 import tallygate.config.LogHandlerConfig;
+import tallygate.config.ParticipantQueueConfig;
 import tallygate.config.RedisHandlerConfig;
 import tallygate.config.SagaHandlerConfig;
 import tallygate.config.value.Secret;
@@ -51,13 +52,26 @@ public final class HandlerFactory {
             case SagaHandlerConfig saga ->
                 throw new IllegalArgumentException(
                         "the handler that starts saga " + saga.saga() + " must be built by SagaModule");
-            case RedisHandlerConfig redis ->
-                new RedisConfig(
-                        URI.create(redis.url().reveal()), redis.queue(), doneWhen(redis.doneWhen()), redis.timeout());
+            case RedisHandlerConfig redis -> redis(redis);
         };
     }
 
-    private static AmqpConfig amqp(AmqpHandlerConfig amqp) {
+    public static RedisConfig redis(RedisHandlerConfig redis) {
+        return new RedisConfig(
+                URI.create(redis.url().reveal()), redis.queue(), doneWhen(redis.doneWhen()), redis.timeout());
+    }
+
+    public static AmqpConfig amqp(ParticipantQueueConfig queue) {
+        return new AmqpConfig(
+                URI.create(queue.broker().reveal()),
+                Optional.empty(),
+                new AmqpConfig.Queues(
+                        queue.exchange(), queue.queue(), queue.retryDelay(), queue.isDeclared(), queue.queueType()),
+                new DoneWhen.Result(queue.resultWithin(), queue.resultWithin()),
+                queue.confirmWait());
+    }
+
+    public static AmqpConfig amqp(AmqpHandlerConfig amqp) {
         return new AmqpConfig(
                 URI.create(amqp.url().reveal()),
                 amqp.managementUrl().map(url -> URI.create(url.reveal())),

@@ -1,11 +1,7 @@
 package tallygate.gateway.bootstrap.factory;
 
-import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
-import tallygate.callback.handler.AmqpConfig;
-import tallygate.callback.handler.DoneWhen;
 import tallygate.callback.handler.HttpConfig;
 import tallygate.callback.saga.AmqpParticipant;
 import tallygate.callback.saga.HttpParticipant;
@@ -76,13 +72,7 @@ public final class ParticipantFactory {
     }
 
     private Participant queueParticipant(ParticipantQueueConfig queue) {
-        var amqp = new AmqpConfig(
-                URI.create(queue.broker().reveal()),
-                Optional.empty(),
-                new AmqpConfig.Queues(
-                        queue.exchange(), queue.queue(), queue.retryDelay(), queue.isDeclared(), queue.queueType()),
-                new DoneWhen.Result(queue.resultWithin(), queue.resultWithin()),
-                queue.confirmWait());
-        return new AmqpParticipant(amqp, queue.resultWithin(), answers, runtime.clock(), runtime.nanos());
+        return new AmqpParticipant(
+                HandlerFactory.amqp(queue), queue.resultWithin(), answers, runtime.clock(), runtime.nanos());
     }
 }

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -15,9 +14,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tallygate.gateway.cli.support.AdminApiMixin;
+import tallygate.gateway.cli.support.OrderHeadline;
 import tallygate.gateway.cli.support.Table;
 import tallygate.gateway.cli.support.Terminal;
-import tallygate.gateway.ledger.Money;
 import tallygate.gateway.privacy.DisplayText;
 import tallygate.gateway.reconcile.recovery.OrderAnswer;
 
@@ -53,7 +52,7 @@ public final class PaymentsCommand {
                 .column("at", payment -> payment.path("occurredAt").asText())
                 .column("bizId", payment -> payment.path("orderId").asText())
                 .column("id", payment -> payment.path("paymentId").asText())
-                .column("state", PaymentsCommand::headline);
+                .column("state", OrderHeadline::of);
         // The text goes into the body, since it may be an e-mail address.
         TestFallback.Fetch fetch = (api, first) -> FullPage.of(
                 first,
@@ -88,45 +87,13 @@ public final class PaymentsCommand {
                 result -> !result.findValuesAsText("answer").contains(OrderAnswer.Kind.NO_ANSWER.code()));
     }
 
-    /** Of an order or a payment. */
-    private static String headline(JsonNode order) {
-        String state = Terminal.label("payment-state", order.path("state").asText());
-        var headline =
-                new StringJoiner(" · ").add(order.path("test").asBoolean() ? message("ledger.test", state) : state);
-        order.path("net")
-                .forEach(net -> headline.add(message(
-                        "ledger.net",
-                        new Money(
-                                        net.path("netMinor").asLong(),
-                                        net.path("currency").asText())
-                                .text())));
-        JsonNode routes = order.path("deliveries");
-        String sagaState = order.path("sagaState").asText("none");
-        // Beside a rollback, "delivered" would read as if the customer had got the goods.
-        routes.valueStream()
-                .filter(route -> !(sagaState.equals("rolled-back")
-                        && route.path("delivery").asText().equals("delivered")))
-                .forEach(route -> headline.add(
-                        (routes.size() == 1 ? "" : route.path("route").asText() + ": ")
-                                + delivery(route.path("delivery").asText())));
-        if (!sagaState.equals("none")) {
-            String label = Terminal.label("saga-state", sagaState);
-            headline.add(label.equals(sagaState) ? "saga " + sagaState : label);
-        }
-        return headline.toString();
-    }
-
-    private static String delivery(String code) {
-        return Terminal.label("route-delivery", "only-" + code).replaceFirst("^only-", "");
-    }
-
     private static String summary(JsonNode order) {
         Table entries = new Table();
         entries.column("at", entry -> entry.path("occurredAt").asText());
         entries.fields("account", "kind", "currency");
         entries.column("amount", entry -> major(entry, "deltaMinor"));
         boolean isUnpaid = order.path("state").asText().equals("none");
-        return DisplayText.text(headline(order))
+        return DisplayText.text(OrderHeadline.of(order))
                 + (isUnpaid && order.path("sagas").isEmpty()
                         ? "\n"
                                 + message(

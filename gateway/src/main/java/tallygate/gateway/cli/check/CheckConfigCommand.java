@@ -86,7 +86,7 @@ public final class CheckConfigCommand extends BaseCommand implements Callable<In
         warnings.forEach(warning -> out.println(message("check-config.warning", warning)));
         problems.forEach(out::println);
         String refusal = "check-config.refused";
-        boolean isKafkaUnchecked = false;
+        boolean isBrokerUnchecked = false;
         int exit = problems.isEmpty() ? Exit.OK : Exit.CONFIG;
         if (connects
                 && exit == Exit.OK
@@ -94,12 +94,12 @@ public final class CheckConfigCommand extends BaseCommand implements Callable<In
             exit = connect(loaded.config(), out);
             List<ReceiverFinding.Kind> probes = print(probes(loaded.config()), out);
             // Unreachable brokers do not fail the check: webhooks are accepted without them.
-            List<ReceiverFinding.Kind> kafka = print(KafkaChecks.of(loaded.config()), out);
-            isKafkaUnchecked = kafka.contains(ReceiverFinding.Kind.UNPROVEN);
+            List<ReceiverFinding.Kind> brokers = print(BrokerChecks.of(loaded.config()), out);
+            isBrokerUnchecked = brokers.contains(ReceiverFinding.Kind.UNPROVEN);
             boolean isProbeWrong = probes.contains(ReceiverFinding.Kind.FAILED);
-            if (exit == Exit.OK && (isProbeWrong || kafka.contains(ReceiverFinding.Kind.FAILED))) {
+            if (exit == Exit.OK && (isProbeWrong || brokers.contains(ReceiverFinding.Kind.FAILED))) {
                 exit = Exit.CONFIG;
-                refusal = isProbeWrong ? "check-config.probe" : "check-config.kafka";
+                refusal = isProbeWrong ? "check-config.probe" : "check-config.broker";
             }
             boolean isUnchecked = isHandlerDatabaseUnchecked || probes.contains(ReceiverFinding.Kind.UNPROVEN);
             exit = exit == Exit.OK && isUnchecked ? Exit.UNAVAILABLE : exit;
@@ -107,7 +107,7 @@ public final class CheckConfigCommand extends BaseCommand implements Callable<In
         out.println(
                 switch (exit) {
                     case Exit.OK ->
-                        message(isKafkaUnchecked ? "check-config.kafka-unchecked" : "check-config.valid", file);
+                        message(isBrokerUnchecked ? "check-config.broker-unchecked" : "check-config.valid", file);
                     case Exit.UNAVAILABLE -> message("check-config.unchecked", file);
                     default ->
                         problems.isEmpty()

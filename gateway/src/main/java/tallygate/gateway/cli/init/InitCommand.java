@@ -349,9 +349,10 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
             List<EndpointKeys> endpoints,
             Map<EndpointKeys, ExistingEndpoint> adopted) {
         out().println(isNew ? message("init.written", file, file.resolveSibling("secrets")) : text("init.added", file));
-        if (isNew && !installation().requiresApprovals()) {
-            out().println(text("init.approvals-off"));
+        if (isNew) {
+            out().println(text("init.back-up-key", file.resolveSibling(StarterConfig.PAYLOAD_KEY)));
         }
+
         if (hadLiveEndpoint && endpoints.stream().noneMatch(EndpointKeys::setsLiveEnvironment)) {
             out().println(text("init.test-beside-live", file));
         }
@@ -359,12 +360,17 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
             installation().publicUrl().ifPresent(url -> out().println(text("init.add-public-url", url, file)));
         }
         var steps = new NextSteps(out(), file);
+        Path script = file.resolveSibling(StarterConfig.DATABASE_SCRIPT);
+        // There is no script if the database's password was stored beforehand.
+        if (isNew && Files.exists(script) && installation().hasDatabaseServer()) {
+            steps.add(text("init.production", script));
+        }
         if (isShadow) {
             out().println(text("init.shadow"));
         } else if (handler.isPresent()) {
             steps.installHandler(handler.get(), usesEmbeddedSchema);
         } else if (format == Format.ENVELOPE) {
-            out().println(message("init.receiver", file.resolveSibling(StarterConfig.RECEIVER_SECRET)));
+            steps.add(message("init.receiver", file.resolveSibling(StarterConfig.RECEIVER_SECRET)));
         }
         steps.start(endpoints, !isProduction && !isShadow && adopted.isEmpty());
         for (EndpointKeys keys : endpoints) {
@@ -375,17 +381,7 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
                 steps.adopt(keys, callbackUrl(keys), existing);
             }
         }
-        Path script = file.resolveSibling(StarterConfig.DATABASE_SCRIPT);
-        Installation installation = installation();
-        // There is no script if the database's password was stored beforehand.
-        if (isNew && Files.exists(script) && installation.hasDatabaseServer()) {
-            out().println(text("init.production", script, installation.grant()));
-        } else if (isNew && Files.exists(script) && !isShadow) {
-            out().println(message("init.database", script, installation.grant()));
-        }
-        if (isNew) {
-            out().println(text("init.back-up-key", file.resolveSibling(StarterConfig.PAYLOAD_KEY)));
-        }
+        steps.printSteps();
         if (isNew && Distribution.isImage() && !settings.containsKey(Installation.DATABASE_URL)) {
             out().println(message("init.image"));
         }

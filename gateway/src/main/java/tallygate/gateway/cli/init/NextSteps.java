@@ -5,47 +5,65 @@ import static tallygate.gateway.cli.support.Terminal.message;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import tallygate.callback.provider.CredentialKey;
-import tallygate.callback.provider.EndpointOptions;
-import tallygate.config.GatewayConfig;
-import tallygate.config.Loading;
-import tallygate.config.source.Problems;
-import tallygate.gateway.bootstrap.factory.EndpointBindings;
-import tallygate.gateway.bootstrap.factory.LostWebhooksFactory;
 import tallygate.gateway.cli.support.Distribution;
 import tallygate.gateway.cli.support.Terminal;
-import tallygate.gateway.reconcile.books.LostWebhooks;
 
-/** Prints what the user has to do after {@code init}. */
-record NextSteps(PrintWriter out, Path file) {
+/** Prints what the user has to do after {@code init}: at the provider, and then in a few numbered steps. */
+final class NextSteps {
+    private final PrintWriter out;
+    private final Path file;
+    private final List<String> steps = new ArrayList<>();
+
+    NextSteps(PrintWriter out, Path file) {
+        this.out = out;
+        this.file = file;
+    }
+
+    void add(String step) {
+        steps.add(step);
+    }
+
     void installHandler(String className, boolean usesEmbeddedSchema) {
-        out.println(text("init.handler", className, Path.of(System.getProperty("tallygate.home", ""), "lib", "ext")));
-        out.println(
+        add(String.join(
+                "\n",
+                text("init.handler", className, Path.of(System.getProperty("tallygate.home", ""), "lib", "ext")),
                 usesEmbeddedSchema
                         ? text("init.handler-embedded")
-                        : text("init.handler-database", file.resolveSibling(StarterConfig.HANDLER_PASSWORD)));
-        out.println(text("init.handler-check", Terminal.command("check-config", "--config", file)));
+                        : text("init.handler-database", file.resolveSibling(StarterConfig.HANDLER_PASSWORD)),
+                text("init.handler-check", Terminal.command("check-config", "--config", file))));
     }
 
     /** @param sendsSample whether a sample payment is a sensible first step */
     void start(List<EndpointKeys> endpoints, boolean sendsSample) {
         if (endpoints.stream().anyMatch(keys -> keys.bound().isEmpty())) {
-            out.println(message("init.incomplete", Terminal.command("check-config", "--config", file)));
+            add(message("init.incomplete", Terminal.command("check-config", "--config", file)));
             return;
         }
         if (Distribution.isImage() && !sendsSample) {
             return; // the container engine starts it
         }
-        out.println(message("init.start", Terminal.command("serve", "--config", file)));
-        for (EndpointKeys keys : endpoints) {
-            if (sendsSample && keys.canSign()) {
-                out.println(message(
-                        "init.try",
-                        Terminal.command("sign", "--config", file, "--endpoint", keys.name(), "--send")
-                                + (keys.provider().equals("stripe") ? " --lifecycle" : "")));
-            }
+        add(message("init.start", Terminal.command("serve", "--config", file)));
+        List<String> samples = endpoints.stream()
+                .filter(keys -> sendsSample && keys.canSign())
+                .map(keys -> Terminal.command("sign", "--config", file, "--endpoint", keys.name(), "--send")
+                        + (keys.provider().equals("stripe") ? " --lifecycle" : ""))
+                .toList();
+        if (!samples.isEmpty()) {
+            add(message("init.try", String.join("\n  ", samples)));
+        }
+    }
+
+    void printSteps() {
+        if (!steps.isEmpty()) {
+            out.println(message("init.next"));
+        }
+        for (int i = 0; i < steps.size(); i++) {
+            out.println((i + 1) + ". " + steps.get(i).replace("\n", "\n   "));
         }
     }
 
@@ -89,30 +107,16 @@ record NextSteps(PrintWriter out, Path file) {
                             && !forRecovery.contains(key))
                     .forEach(key -> out.println(message("init.add-key", key.name(), keys.describe(key))));
         }
-        explainLostWebhooks(keys);
-        forRecovery.forEach(key -> out.println(text("init.add-api-key", key.name(), keys.describe(key))));
+
+        if (keys.setsLiveEnvironment() && !forRecovery.isEmpty()) {
+            out.println(text(
+                    "init.add-api-keys",
+                    forRecovery.stream().map(CredentialKey::name).collect(Collectors.joining(", "))));
+        }
         keys.warnings().forEach(warning -> out.println(message("init.warning", warning)));
         String unreported = keys.notes().text("reconciliation-only", language());
         if (!unreported.isEmpty()) {
             out.println(text("init.reconciliation-only", unreported));
-        }
-        if (!keys.setsLiveEnvironment()
-                && keys.bound()
-                        .filter(bound -> bound.environment() == EndpointOptions.Environment.LIVE)
-                        .isEmpty()) {
-            out.println(message("init.live"));
-        }
-    }
-
-    /** Reads the file as the gateway will, since its other sections count too. This shell may lack some secrets. */
-    private void explainLostWebhooks(EndpointKeys keys) {
-        if (GatewayConfig.loadWithoutSecrets(file, System.getenv(), new Problems()) instanceof Loading.Loaded loaded) {
-            GatewayConfig config = loaded.config();
-            new LostWebhooksFactory(config, EndpointBindings.of(config.endpoints(), keys.providers()))
-                    .ofEndpoint(keys.name())
-                    .map(LostWebhooks::sentences)
-                    .orElse(List.of())
-                    .forEach(sentence -> out.println("  " + sentence.in(Terminal.language())));
         }
     }
 

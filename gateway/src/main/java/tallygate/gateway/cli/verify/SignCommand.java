@@ -125,7 +125,7 @@ public final class SignCommand extends BaseCommand implements Callable<Integer> 
             err().flush();
         }
         if (!lifecycle.isEmpty()) {
-            return playLifecycle(provider.get(), settings, event.orderId(), url, when);
+            return withOutcome(playLifecycle(provider.get(), settings, event.orderId(), url, when), event);
         }
         if (refundMinor.isPresent()) {
             throw usage("sign.refund-alone");
@@ -138,7 +138,18 @@ public final class SignCommand extends BaseCommand implements Callable<Integer> 
                                 usage("sign.cannot-spoil", spoil.get().name().toLowerCase(Locale.ROOT)));
         // A spoiled sample is marked too, since a node with a wider tolerance would accept its timestamp.
         RawRequest request = provider.get().asSample(signed);
-        return send.isPresent() ? send(request, "") : print(request);
+        return send.isPresent() ? withOutcome(send(request, ""), event) : print(request);
+    }
+
+    /** Another URL may lead to a gateway that this configuration knows nothing of. */
+    private int withOutcome(int exit, SampleEvent event) throws InterruptedException {
+        if (exit == Exit.OK
+                && send.filter(url -> url.toString().equals(CONFIGURED_LISTENER))
+                        .isPresent()) {
+            SampleOutcome.await(config, event.orderId()).ifPresent(out()::println);
+            out().flush();
+        }
+        return exit;
     }
 
     private SampleEvent withFields(BoundProvider provider, SampleEvent event, String url, Instant when) {

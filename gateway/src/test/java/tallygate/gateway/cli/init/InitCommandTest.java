@@ -64,7 +64,9 @@ class InitCommandTest {
                 "https://pay.example.com/");
         Path secret = folder.resolve("secrets/stripe.secrets");
         assertThat(output)
-                .contains("https://pay.example.com/callbacks/stripe", "checkout.session.completed", "GRANT SELECT")
+                .contains("https://pay.example.com/callbacks/stripe", "checkout.session.completed")
+                .containsSubsequence("Back up", "1. Start your receiver", "2. Start the gateway", "3. Send a sample")
+                .doesNotContain("GRANT", "callback-missing", "4. ")
                 .doesNotContain(Files.readString(secret));
         assertThat(Files.getPosixFilePermissions(secret)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
         assertThat(run(0, "check-config")).doesNotContain("warning");
@@ -272,8 +274,7 @@ class InitCommandTest {
         }
 
         assertThat(run(0, "init", "--provider", "stripe", "--forward-to", RECEIVER))
-                .doesNotContain("Replace")
-                .contains("Add api-key");
+                .doesNotContain("Replace");
         assertThat(existing).hasContent("whsec_real");
         assertThat(written().routes().values())
                 .extracting(RouteConfig::effects)
@@ -296,7 +297,7 @@ class InitCommandTest {
                 "--alerts=wecom",
                 "--approvals=required");
 
-        assertThat(output).doesNotContain("--send", "Warning", "Approvals are off");
+        assertThat(output).doesNotContain("--send", "Warning").contains("1. Run", "database.sql");
         assertThat(run(0, "check-config")).doesNotContain("warning");
         assertThat(written().dataDir()).isEqualTo(folder.resolve("state"));
         assertThat(written().privacy().keys()).hasSize(1);

@@ -9,7 +9,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,7 +30,7 @@ import tallygate.gateway.stepped.StubReceiver;
 import tallygate.project.Repository;
 
 /**
- * For every provider, {@code init}, the endpoint's page, Reconciliation and the manual's table say the same about a lost
+ * For every provider, the endpoint's page, Reconciliation and the manual's table say the same about a lost
  * webhook. The table comes from what the provider's API is declared to offer, and the others from the clients that its
  * keys really create.
  */
@@ -51,14 +50,13 @@ class LostWebhookAgreementTest {
 
     @Test
     void allPlacesAgreeForEveryProvider(@TempDir Path folder) throws Exception {
-        Map<String, String> printed = new HashMap<>();
         var endpoints = new StringBuilder("endpoints:\n");
         var routes = new StringBuilder("routes:\n");
         var statements = new StringBuilder("statements:\n");
         try (var api = new StubReceiver()) {
             for (String provider : new TreeSet<>(PROVIDERS.names())) {
                 Path file = folder.resolve(provider).resolve("tallygate.yaml");
-                printed.put(provider, init(provider, file, api.url()));
+                init(provider, file, api.url());
                 String yaml = Files.readString(file).replace("${file:", "${file:" + file.getParent() + "/");
                 endpoints.append(section(yaml, "endpoints"));
                 routes.append(section(yaml, "routes"));
@@ -74,7 +72,7 @@ class LostWebhookAgreementTest {
                                         + " minutes, by the event list.",
                                 "A lost webhook of alipay, wechatpay-v3, wechatpay-v3-sm is found within minutes if it"
                                         + " pays an order that");
-                printed.forEach((provider, output) -> {
+                PROVIDERS.names().forEach(provider -> {
                     String when = find(table, "(?m)^\\| \\[`" + provider + "`](?:[^|]*\\|){4} (.*?) \\|");
                     gateway.pass(Duration.ofMillis(100)); // for the API's rate limit
                     String page = gateway.get("/endpoints/" + provider)
@@ -85,7 +83,6 @@ class LostWebhookAgreementTest {
                             find(page, "(?s)id=\"lost\".*?<p>(.*?)</p></div>").split("</p><p>"));
 
                     assertThat(sentences.getFirst()).as(provider).isEqualTo("A lost webhook is found " + when + ".");
-                    assertThat(output.lines().map(String::strip)).as(provider).containsSequence(sentences);
                     assertThat(accounts).as(provider).contains(" is found " + when + ".");
                     assertThat(find(accounts, "(?s)<tr[^>]*data-id=\"" + provider + "\"(.*?)</tr>"))
                             .as(provider)
@@ -96,7 +93,7 @@ class LostWebhookAgreementTest {
     }
 
     /** With every key of the provider's API, which is a local stub. */
-    private String init(String provider, Path file, String apiUrl) throws Exception {
+    private void init(String provider, Path file, String apiUrl) throws Exception {
         List<String> arguments = new ArrayList<>(List.of(
                 "init",
                 "--production",
@@ -127,7 +124,6 @@ class LostWebhookAgreementTest {
         }
         TestCommands.Result result = TestCommands.run(arguments.toArray(String[]::new));
         assertThat(result.exit()).as(provider + ": " + result.err()).isZero();
-        return result.out();
     }
 
     private String value(String provider, String key) throws Exception {
