@@ -107,6 +107,14 @@
                 <copy todir="${home}/config/docs"><fileset dir="../docs"/></copy>
                 <copy todir="${home}"><fileset dir=".." includes="*.md,config/deploy/*.md"/></copy>
                 <replace dir="${home}" includes="*.md" encoding="UTF-8" token="](docs/" value="](config/docs/"/>
+                <!-- Its READMEs start from the archive. -->
+                <replaceregexp match="&lt;!-- In a clone --&gt;.*?&lt;!-- In the archive\n(.*?)--&gt;\n" replace="\1" flags="s" encoding="UTF-8">
+                  <fileset dir="${home}" includes="README*.md"/>
+                </replaceregexp>
+                <replace dir="${home}" includes="README*.md" encoding="UTF-8">
+                  <replacefilter token="gateway/target/tallygate/" value=""/>
+                  <replacefilter token="java docs/" value="java config/docs/"/>
+                </replace>
                 <replace dir="${home}/config/deploy" encoding="UTF-8" token="](../../docs/" value="](../docs/"/>
                 <replace dir="${home}/config/docs" includes="*/*.md" encoding="UTF-8" token="](../../" value="](../../../"/>
                 <replace dir="${home}/config/docs" includes="*/*/*.md" encoding="UTF-8" token="](../../../" value="](../../../../"/>
