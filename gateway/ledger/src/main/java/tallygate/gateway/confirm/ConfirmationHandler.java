@@ -33,11 +33,12 @@ import tallygate.gateway.task.routing.OpeningFacts;
 import tallygate.signature.RawRequest;
 
 /**
- * Confirms an unsigned or incomplete notification by querying the provider and storing the returned events. The task
- * succeeds when they are committed, and a failure is retried. {@link #unknownId} decides what "no such object" means.
+ * Runs an <em>inquiry</em>: a task that confirms an unsigned or incomplete notification by querying the provider and
+ * storing the returned events. The task succeeds when they are committed, and a failure is retried. {@link #unknownId}
+ * decides what "no such object" means.
  *
- * <p>An inquiry also covers all notifications for the same id that arrived before it was sent. The inquiry of a thin
- * event fetches its full form instead; see {@link ThinEvents}.
+ * <p>An inquiry also covers all notifications for the same id that arrived before it was sent. A <em>thin event</em> is
+ * signed but only names its object, so its inquiry fetches the full event; see {@link ThinEvents}.
  */
 public final class ConfirmationHandler implements Handler {
 
@@ -87,7 +88,10 @@ public final class ConfirmationHandler implements Handler {
         return isFollowUp(delivery) ? followUp(delivery) : attempt(delivery);
     }
 
-    /** Most such ids are invented, so a follow-up uses only spare capacity, and none of its failures is reported. */
+    /**
+     * Asks again about an id that the provider did not know. Most such ids are invented, so a follow-up uses only spare
+     * capacity, and none of its failures is reported.
+     */
     private Outcome followUp(Delivery delivery) throws InterruptedException {
         Duration age = age(delivery);
         if (FollowUps.isDue(age) && attempt(delivery) instanceof Outcome.Done done) {
@@ -224,6 +228,8 @@ public final class ConfirmationHandler implements Handler {
                 boolean isTest = events.stream().anyMatch(event -> event.facts().mode() == PaymentFacts.Mode.TEST);
                 Instant opening = openings.opening(endpoint.account(), endpoint.routing())
                         .forWebhook(delivery.receivedAt(), isTest);
+                // The query returns the object's whole history. Events from before the account's opening become opening
+                // facts, which are stored but not delivered, unless the notification was sent for them.
                 Predicate<PaymentEvent> isNotified = NotifiedEvents.of(hint.claimed(), delivery.receivedAt(), events);
                 List<PaymentEvent> marked = OpeningFacts.mark(events, opening, isNotified);
                 olderRefunds.report(endpoint, hint.claimed(), marked);
@@ -256,7 +262,8 @@ public final class ConfirmationHandler implements Handler {
     }
 
     /**
-     * A shop behind {@code format: original} has had the thin event, and gets nothing that the provider did not send.
+     * Stores the full event that was fetched for a thin one. Routes with {@code format: original} are left out: their
+     * shop has had the thin event, and gets nothing that the provider did not send.
      */
     private Outcome storeFetched(Delivery delivery, Endpoint endpoint, byte[] body) throws InterruptedException {
         RawRequest request = ThinEvents.request(endpoint.name(), body);

@@ -6,8 +6,9 @@ import tallygate.callback.Sentence;
 import tallygate.gateway.provider.ProviderClient;
 
 /**
- * When an id that the provider did not know is asked about again, by the age of the follow-up task: after about half a
- * minute, and after 2, 8, 33 and 58 minutes.
+ * The schedule of a follow-up: a task that asks the provider again about a notified id which its API did not know. The
+ * task asks after about half a minute, and after 2, 8, 33 and 58 minutes. It is parked in between, and ends as done if
+ * the id stays unknown.
  */
 final class FollowUps {
     private static final String REASON = "the provider did not know this id";
@@ -15,7 +16,7 @@ final class FollowUps {
     private static final Duration PAUSE_MIN = Duration.ofSeconds(30);
     private static final Duration PAUSE_MAX = Duration.ofMinutes(25);
 
-    /** Before the last query, however early the worker's jitter makes it. */
+    /** From this age on, "unknown" is final. The last query comes later, however early the worker's jitter makes it. */
     private static final Duration FINAL_AFTER = Duration.ofMinutes(50);
 
     /** Ends the wait for a last answer, during an outage or a flood of invented ids. */
@@ -23,7 +24,7 @@ final class FollowUps {
 
     private FollowUps() {}
 
-    /** The task first runs right after the query that created it. */
+    /** False on the task's first run, which comes right after the query that created it and is too early to ask. */
     static boolean isDue(Duration age) {
         return age.compareTo(ProviderClient.UNKNOWN_PAUSE) >= 0;
     }

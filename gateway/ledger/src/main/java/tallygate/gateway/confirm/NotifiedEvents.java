@@ -13,20 +13,25 @@ import tallygate.callback.PaymentEvent;
 import tallygate.gateway.task.EffectKeys;
 
 /**
- * Tells which of the events that a query returned the notification was sent for. The others are the object's history.
+ * Tells which of the events that a query returned the notification was sent for. The others are the object's history,
+ * which is not delivered if it is older than the account's opening. Example: the query for a refund's notification
+ * returns today's refund and last year's payment. Only the refund counts as notified.
  */
 final class NotifiedEvents {
-    /** Between a movement and the time in its notification. */
+    /** The longest expected delay between a movement and the time stated in its notification. */
     private static final Duration SENDING_DELAY = Duration.ofHours(1);
 
-    /** Between a movement and the arrival of a notification that was retried. */
+    /** The longest expected delay between a movement and the arrival of a notification that was retried. */
     private static final Duration RETRY_DELAY = Duration.ofHours(26);
 
     private NotifiedEvents() {}
 
     /**
-     * The notification's own events, the payment that it announces, whatever its date, and the latest of the others if
-     * it is recent enough to have caused it.
+     * Returns a test that accepts the notification's own events, the payment that it announces, whatever its date, and
+     * the latest of the other events if that is recent enough to have caused the notification.
+     *
+     * @param claimed the events as the notification states them
+     * @param fetched the events that the provider's API returned
      */
     static Predicate<PaymentEvent> of(List<PaymentEvent> claimed, Instant receivedAt, List<PaymentEvent> fetched) {
         Set<String> own = fetched.stream()

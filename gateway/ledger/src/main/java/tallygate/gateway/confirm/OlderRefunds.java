@@ -17,8 +17,9 @@ import tallygate.gateway.ledger.Money;
 import tallygate.gateway.task.routing.OpeningFacts;
 
 /**
- * A query dates every state of a refund by its creation, so one that began before the opening looks old even if it has
- * just completed or failed. It is reported if nothing else explains the notification.
+ * Opens an {@code unbooked-event} discrepancy for a refund result that would otherwise be dropped as too old. A query
+ * dates every state of a refund by the refund's creation. So a refund that began before the account's opening becomes
+ * an <em>opening fact</em>, which is neither booked nor delivered, even if it has completed or failed just now.
  */
 public final class OlderRefunds {
     private final BiFunction<String, Collection<String>, Set<String>> stored;
@@ -31,7 +32,13 @@ public final class OlderRefunds {
         this.discrepancies = discrepancies;
     }
 
-    /** @param fetched with their opening facts marked, and not stored yet */
+    /**
+     * Reports the old refunds that are not stored yet, unless a new event that will be delivered explains the
+     * notification, or the notification itself is about no money.
+     *
+     * @param claimed the events as the notification states them
+     * @param fetched the query's events, with their opening facts marked, and not stored yet
+     */
     void report(Endpoint endpoint, List<PaymentEvent> claimed, List<PaymentEvent> fetched) {
         boolean isOnlyInformation = !claimed.isEmpty()
                 && claimed.stream()

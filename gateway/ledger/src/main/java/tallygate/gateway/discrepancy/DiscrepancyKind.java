@@ -8,8 +8,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What a discrepancy is about. A finding keeps the code as text, because a later version may have stored one that is
- * not here.
+ * The kinds of discrepancy, that is, of cases that a person must look at. {@code docs/en/runbooks/discrepancies.md}
+ * explains each code and its remedy. A finding keeps the code as text, because a later version may have stored one that
+ * is not here.
  */
 public enum DiscrepancyKind {
     CALLBACK_MISSING("callback-missing", Group.PROVIDER_ONLY),
@@ -19,8 +20,10 @@ public enum DiscrepancyKind {
     REFUND_FAILED("refund-failed", Group.PROVIDER_ONLY),
     DISPUTE_UNKNOWN("dispute-unknown", Group.PROVIDER_ONLY),
     BEFORE_SWITCH("before-switch", Group.PROVIDER_ONLY),
+    /** The ledger has a payment that several statements in a row lack. */
     BANK_MISS("bank-miss", Group.LEDGER_ONLY),
     REFUND_MISS("refund-miss", Group.LEDGER_ONLY),
+    /** The provider has taken back, or does not confirm, a payment that was delivered. */
     STATUS_OVER("status-over", Group.LEDGER_ONLY),
     OUTCOME_UNKNOWN("outcome-unknown", Group.LEDGER_ONLY),
     AMOUNT_SHORT("amount-short", Group.AMOUNTS_DIFFER),
@@ -28,12 +31,14 @@ public enum DiscrepancyKind {
     CURRENCY_OR_UNIT("currency-or-unit", Group.AMOUNTS_DIFFER),
     REFUNDED_TOO_MUCH("refunded-too-much", Group.AMOUNTS_DIFFER),
     CONTRADICTION("contradiction", Group.AMOUNTS_DIFFER),
+    /** The statement of balance changes (fund bill) disagrees with the statement of sales (trade bill). */
     FUND_DIFFERS("fund-differs", Group.AMOUNTS_DIFFER),
     FUND_FEE("fund-fee", Group.AMOUNTS_DIFFER),
     TASK_FAILED("task-failed", Group.ORDER_DISAGREES),
     PAID_TWICE("paid-twice", Group.ORDER_DISAGREES),
     PAID_ELSEWHERE("paid-elsewhere", Group.ORDER_DISAGREES),
     PAID_AFTER_CLOSE("paid-after-close", Group.ORDER_DISAGREES),
+    /** The shop does not confirm that it has booked a delivery. */
     EFFECT_MISSING("effect-missing", Group.ORDER_DISAGREES),
     ORDER_FAILED("order-failed", Group.ORDER_DISAGREES),
     ORDER_UNPAID("order-unpaid", Group.ORDER_DISAGREES),
@@ -54,6 +59,7 @@ public enum DiscrepancyKind {
     LEDGER_DIFFERS("ledger-differs", Group.LEDGER),
     NOT_ROUTED("not-routed", Group.ROUTES),
     NO_ORDER("no-order", Group.ROUTES),
+    /** An event that was recovered without its webhook is held, because its route needs more than was recovered. */
     COPY_HELD("copy-held", Group.ROUTES),
     NOT_SELECTED("not-selected", Group.ROUTES),
     SELECTION_CONFLICT("selection-conflict", Group.ROUTES),
@@ -78,7 +84,10 @@ public enum DiscrepancyKind {
     public static final Set<DiscrepancyKind> OF_UNWANTED_PAYMENT =
             Set.of(PAID_TWICE, PAID_ELSEWHERE, PAID_AFTER_CLOSE, ORDER_FAILED);
 
-    /** The six differences between statements and books, and then two groups for operators. */
+    /**
+     * The first six groups are the differences that reconciling a statement can show. {@code LEDGER} has the problems
+     * of booking, and {@code ROUTES} those of getting money to a receiver.
+     */
     public enum Group {
         PROVIDER_ONLY,
         LEDGER_ONLY,
@@ -110,7 +119,7 @@ public enum DiscrepancyKind {
         return Stream.of(values()).filter(kind -> kind.code.equals(code)).findFirst();
     }
 
-    /** The code under which people see it: its group's if it is one of the six, otherwise its own. */
+    /** The code that people see: the group's for the six statement groups, otherwise the kind's own. */
     public static String shownAs(String code) {
         return of(code).map(DiscrepancyKind::group)
                 .filter(Group::isOfStatements)
@@ -150,7 +159,7 @@ public enum DiscrepancyKind {
                 && !Set.of(BEFORE_SWITCH, FUND_DIFFERS, FUND_FEE, ORDER_UNPAID).contains(this);
     }
 
-    /** Whether it keeps its day, and so its month, from being complete. */
+    /** Whether an open discrepancy of this kind keeps its statement day, and so its month, from being complete. */
     public boolean holdsDay() {
         return this != PAID_BUT_UNDONE && this != OUT_OF_ORDER;
     }

@@ -13,12 +13,13 @@ public sealed interface DiscrepancyMove {
     }
 
     /**
-     * Resolves it, with a note of what was done.
+     * Resolves the discrepancy, with a note of what was done.
      *
-     * @param isHarmless whether its unknown event type is no longer reported on that endpoint, until it is reopened
+     * @param isHarmless for a discrepancy about an unknown event type: true stops further reports of that type on that
+     *     endpoint, until the discrepancy is reopened
      */
     record Resolve(String note, boolean isHarmless) implements DiscrepancyMove {
-        /** As the whole note, this marks a type. The console's button posts it. */
+        /** A note of only this word marks the event type as harmless. The console's button posts it. */
         public static final String HARMLESS = "harmless";
 
         private static final String ESCAPE = "\\";
@@ -32,7 +33,8 @@ public sealed interface DiscrepancyMove {
         }
 
         /**
-         * The mark is stored as the resolution's first word. A note that merely begins with it is escaped.
+         * The resolution as it is stored. The harmless mark has no column, and is stored as the first word. An ordinary
+         * note that happens to begin with that word is escaped.
          */
         public String stored() {
             if (isHarmless == marksHarmless(note)) {

@@ -27,7 +27,7 @@ public interface DiscrepancyStore {
         /** It recurred after an automatic resolution, and was reopened with an audit entry. */
         record Reopened(long id) implements Opened {}
 
-        /** An operator has resolved it, so it is unchanged. */
+        /** An operator has resolved it, so it stays resolved and nothing was written. */
         record Settled(long id) implements Opened {}
     }
 
@@ -47,7 +47,7 @@ public interface DiscrepancyStore {
     }
 
     /**
-     * How many there are.
+     * The number of unresolved discrepancies of one account and kind.
      *
      * @param oldestSeconds age of the oldest, by the database's clock
      */
@@ -70,7 +70,7 @@ public interface DiscrepancyStore {
      */
     boolean explain(String source, String reference, String kind, Sentence how);
 
-    /** The discrepancy, if an operator has resolved it. */
+    /** The discrepancy if it is <em>accepted</em>: resolved by an operator, and not by the gateway. */
     Optional<DiscrepancyRow> findAccepted(String source, String reference, String kind);
 
     default boolean isAccepted(String source, String reference, String kind) {

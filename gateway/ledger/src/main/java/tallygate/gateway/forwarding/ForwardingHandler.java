@@ -35,12 +35,13 @@ import tallygate.signature.RawRequest;
 import tallygate.signature.UnusableKeyException;
 
 /**
- * Prepares requests for a route with {@code format: original}. An aged signature is replaced, as the provider does for
- * its own retries. Where that is impossible, a success response proves nothing, because some plugins refuse a
- * signature with 2xx, so it is reported unless the body confirms it.
+ * Prepares requests for a route with {@code format: original}, which forwards the provider's own webhook to a plugin.
+ * The plugin verifies the signature, so an aged one is replaced, as the provider does for its own retries. Where that
+ * is impossible, a success response proves nothing, because some plugins refuse a signature with 2xx. The delivery is
+ * then reported as {@code signature-stale}, unless the response's body confirms the success.
  *
- * <p>The signature of a revoked key is replaced only after an operator has released the webhook. Otherwise the gateway
- * would put a good signature on a forgery.
+ * <p>A webhook that arrived under a key which was later revoked may be forged. Its signature is replaced only after an
+ * operator has <em>released</em> it as genuine. Otherwise the gateway would put a good signature on a forgery.
  */
 public final class ForwardingHandler extends HandlerDecorator implements LeasedHandler {
     private static final Logger log = LoggerFactory.getLogger(ForwardingHandler.class);
@@ -91,7 +92,10 @@ public final class ForwardingHandler extends HandlerDecorator implements LeasedH
         return task.suspicion() == Suspicion.RELEASED ? this : unchanged;
     }
 
-    /** Forwards without a thread a webhook that goes out as it came. Signing may be slow, so it leaves that to one. */
+    /**
+     * Forwards, without blocking a thread, a webhook that needs no new signature. Signing may be slow, so otherwise
+     * {@code tryHandle} returns empty, which leaves the delivery to the blocking {@code handle}.
+     */
     private final class Unchanged implements NonBlockingHandler {
         @Override
         public Outcome handle(Delivery delivery) throws InterruptedException {
@@ -166,7 +170,10 @@ public final class ForwardingHandler extends HandlerDecorator implements LeasedH
         }
     }
 
-    /** Records whether the shop has accepted a request that it should have refused. Empty if there is no news. */
+    /**
+     * The step that records a success in response to a defective signature, or clears that record after a good attempt.
+     * Empty for a first attempt without a defect, which has nothing to record or clear.
+     */
     private Optional<Step> signatureRecord(Delivery delivery, RawRequest sent, Resigner resigner, Outcome.Done done) {
         Optional<String> defect = done.isConfirmed() ? Optional.empty() : defect(sent, resigner);
         if (defect.isEmpty() && delivery.handOut() <= 1) {
@@ -192,7 +199,10 @@ public final class ForwardingHandler extends HandlerDecorator implements LeasedH
         return new Outcome.Unknown(Sentence.of("outcome.signature-not-recorded", e));
     }
 
-    /** Also true if the key has left the configuration. No key has signed a recovered event. */
+    /**
+     * True if no currently valid key has signed the request, also if its key has left the configuration. False for an
+     * event that was recovered from the provider's API or statement, which no key has signed.
+     */
     private boolean lacksCurrentSignature(RawRequest request, BoundProvider provider) {
         if (request.remoteAddress().startsWith(RecoveredRequests.MARK)) {
             return false;

@@ -14,8 +14,9 @@ import tallygate.gateway.task.routing.EventRouting;
 import tallygate.signature.RawRequest;
 
 /**
- * A webhook that changes nothing in a shop: of a type that nobody handles where the provider's format has one,
- * otherwise the smallest payment for an order that does not exist.
+ * Builds a webhook with which the gateway tests how a plugin responds to a good or a wrong signature. The webhook
+ * changes nothing in the shop: it has a type that nobody handles where the provider's format has one, and is otherwise
+ * the smallest payment for an order that does not exist.
  */
 public final class HarmlessWebhook {
     private static final String BIZ_TYPE = "check";

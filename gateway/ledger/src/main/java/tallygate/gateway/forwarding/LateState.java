@@ -15,9 +15,12 @@ import tallygate.gateway.task.TaskId;
 import tallygate.signature.LetterCase;
 
 /**
- * An event that reaches a plugin after a newer one and may set its state back, where a direct webhook might have come
- * in order.
+ * An event that reaches a plugin after a newer one and may set the shop's state back, where a direct webhook might have
+ * come in order. {@link LateStateHandler} reports it after the delivery. Example: the plugin refuses
+ * {@code invoice.paid}, gets the subscription's cancellation, and then accepts the invoice's retry, which activates the
+ * subscription again.
  *
+ * @param late the event that is being delivered
  * @param newest the latest of the sent events that it may undo
  */
 public record LateState(RelatedTask late, RelatedTask newest) {
@@ -45,8 +48,13 @@ public record LateState(RelatedTask late, RelatedTask newest) {
     }
 
     /**
+     * Present if the plugin has had a newer event that {@code next} may undo, and the order is not the provider's
+     * everyday reordering: the gateway let the newer event overtake, {@code next} arrived over a minute late, or it may
+     * undo a cancellation.
+     *
      * @param related the route's events about the same object, payment, order or subscription
-     * @param billing what the next event says if it is an invoice or a Checkout, and what the newer ones say
+     * @param billing by task, whether the event says paid or unpaid: for {@code next} if it is a Stripe invoice or
+     *     Checkout, and for the newer events of its subscription
      */
     public static Optional<LateState> of(
             RelatedTask next, boolean wasDelayed, List<RelatedTask> related, Map<TaskId, Billing> billing) {
@@ -94,7 +102,10 @@ public record LateState(RelatedTask late, RelatedTask newest) {
         return !newest.hasAmount() && !newest.event().isOfMoney();
     }
 
-    /** Within one second, a creation comes first, and otherwise what arrived first. */
+    /**
+     * True if {@code next} would undo the newer event {@code other}. Within one second, a creation counts as the older
+     * event, and otherwise the one that arrived first.
+     */
     private static boolean undoes(RelatedTask next, boolean saysPaid, RelatedTask other) {
         String type = next.event().type();
         boolean bothSayPaid = saysPaid

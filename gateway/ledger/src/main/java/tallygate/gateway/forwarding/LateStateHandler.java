@@ -24,7 +24,11 @@ import tallygate.gateway.task.work.LeasedHandler;
 import tallygate.gateway.worker.dispatch.DeliveryFactory;
 import tallygate.gateway.worker.dispatch.HandlerDecorator;
 
-/** After a plugin has accepted a {@link LateState}, sends the newest state again and reports the order of events. */
+/**
+ * Repairs the effect of a {@link LateState}: an event that reaches a plugin after a newer one, such as a paid invoice
+ * after its subscription's cancellation. The late event is delivered as usual. Once the plugin has accepted it, this
+ * opens an {@code out-of-order} discrepancy, and sends the newest event again if that involves no money.
+ */
 public final class LateStateHandler extends HandlerDecorator implements LeasedHandler {
     private static final Logger log = LoggerFactory.getLogger(LateStateHandler.class);
     private static final Actor GATEWAY = new Actor("ordering", "gateway");

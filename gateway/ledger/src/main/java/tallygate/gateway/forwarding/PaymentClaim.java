@@ -16,7 +16,14 @@ import tallygate.gateway.task.store.KnownRefusals;
 import tallygate.gateway.task.store.LeasedRows;
 import tallygate.gateway.task.work.Ordering;
 
-/** One claim on a route that is ordered by payment. */
+/**
+ * Decides which of the due tasks that one claim has locked may start now, on a route that sends the events of each
+ * payment one at a time. The others are parked until their turn.
+ *
+ * <p>A task's <em>relatives</em> share its order number or a provider's id. A task is <em>refused</em> if its latest
+ * response, such as 400 or 500, may concern only that event. It is <em>unwanted</em> if a working plugin has always
+ * refused its event type.
+ */
 final class PaymentClaim {
     private final JdbcSession session;
     private final Ordering ordering;
@@ -75,7 +82,10 @@ final class PaymentClaim {
                 .toList();
     }
 
-    /** True spares the delivery its own search for newer events. Any event may have passed an unwanted one. */
+    /**
+     * True if the shop cannot have had a newer event that this one would undo, which spares the delivery its own search
+     * for one. An unwanted task needs that search unless it is prompt, because any event may have passed it.
+     */
     private boolean isNoLateState(LeasedTask leased, QueuedTask task, Relatives relatives) {
         return task.isPrompt() || (relatives.isNewest(task) && !isUnwanted(task) && !billsSubscription(leased));
     }

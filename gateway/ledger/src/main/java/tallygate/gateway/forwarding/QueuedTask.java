@@ -11,10 +11,12 @@ import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 
 /**
- * A task as far as it decides whose turn it is on a route that is ordered by payment.
+ * A task's place in the queue of a route that sends the events of each payment one at a time. {@link #blocks} decides
+ * whose turn it is. A <em>recovered copy</em> is an event that was rebuilt from the provider's API or statement in
+ * place of its webhook.
  *
- * @param order empty if it has none
- * @param ids of its object and its payment
+ * @param order the order number; empty if the task has none
+ * @param ids the provider's ids of the event's object and of its payment
  * @param flags only the flags are filled in
  */
 record QueuedTask(

@@ -7,10 +7,12 @@ import java.util.Optional;
 import tallygate.gateway.task.TaskId;
 
 /**
- * Decides whether an event may pass older ones of its payment that the shop has refused. A broken shop sends the same
- * responses as one that does not want an event, and after an outage the order must hold. So unless the shop is known to
- * work, an event goes only right after the older ones were refused once more. If the shop has recovered, it takes those
- * first.
+ * Decides whether an event may pass older events of its payment that the shop has refused, with a status such as 400 or
+ * 500. A broken shop sends the same responses as one that does not want an event, and after an outage the order must
+ * hold. So unless the shop is known to work, an event goes only right after the older ones were refused once more.
+ *
+ * <p>Example: the shop refused event 1 at 10:00, and event 2 arrives at 10:05. Event 2 waits, and event 1 is retried at
+ * once. If the shop has recovered, it takes both in order. If it refuses event 1 again, event 2 passes.
  */
 final class RefusalOrder {
     /** From the commit of an attempt until it has woken the tasks behind it. */
@@ -50,7 +52,10 @@ final class RefusalOrder {
             boolean isByWorkingShop,
             boolean isRequested) {}
 
-    /** @param attemptFirst tasks to make due now */
+    /**
+     * @param passes true if the event is sent now; otherwise it stays behind the older ones
+     * @param attemptFirst the older tasks to make due now, whose attempts wake the event again
+     */
     public record Decision(boolean passes, List<TaskId> attemptFirst) {
         public static final Decision PASS = new Decision(true, List.of());
         public static final Decision WAIT = new Decision(false, List.of());
@@ -120,7 +125,10 @@ final class RefusalOrder {
                 && now.isBefore(task.at().plus(OUTAGE_INTERVAL));
     }
 
-    /** A first success after the refusal may be the end of an outage. */
+    /**
+     * True if the refusal is recent evidence: it came after the waiting event arrived and about when that became due,
+     * or later. A refusal does not count if the route's first success came after it, which may be the end of an outage.
+     */
     private static boolean isCurrent(Refused task, Instant arrived, Instant due) {
         return !task.at().isBefore(arrived)
                 && task.at().plus(WAKE_UP).isAfter(due)

@@ -21,9 +21,10 @@ import tallygate.callback.provider.BoundProvider;
 import tallygate.gateway.worker.dispatch.HandlerDecorator;
 
 /**
- * Notices that a shop has begun to refuse signatures with a status that counts as success. When the status for an event
- * type changes, the shop is sent a harmless webhook with a wrong signature: if that gets the new status too, the new
- * status is its refusal. Each node learns the usual statuses anew after a start or reload.
+ * Notices that a plugin has begun to reject signatures with a 2xx status, which would otherwise count as delivered.
+ * When the status for an event type changes, say from 200 to 204, the shop is sent a harmless webhook with a wrong
+ * signature. If that gets 204 too, 204 is how the shop rejects, and each attempt that gets it ends as misconfigured
+ * instead of done. Each node learns the usual statuses anew after a start or reload.
  */
 public final class RefusalWatch extends HandlerDecorator implements NonBlockingHandler {
     /** Event types come from verified webhooks, but a provider may put ids into them. */
@@ -89,6 +90,10 @@ public final class RefusalWatch extends HandlerDecorator implements NonBlockingH
                 : Optional.empty();
     }
 
+    /**
+     * The outcome that replaces the success if its status is the shop's rejection. Otherwise learns the status as
+     * usual.
+     */
     private Optional<Outcome> refusal(Outcome.Done outcome, @Nullable Outcome before, String type, Delivery delivery)
             throws InterruptedException {
         boolean isDoubtful = before != null

@@ -14,9 +14,12 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.store.LeasedRows;
 import tallygate.gateway.task.store.TaskOrderingSql;
 
-/** Reads what {@link RefusalOrder} needs, and brings forward the attempts that it asks for. */
+/**
+ * Reads from the attempt history what {@link RefusalOrder} needs to decide whether an event may pass older ones that
+ * the shop has refused, with a status such as 400 or 500. Also makes due the retries that the decision asks for.
+ */
 final class RefusedTasks {
-    /** The latest ones have passed the others. */
+    /** Only this many of the latest refused tasks are read, since those have already passed the earlier ones. */
     private static final int OLDER_MAX = 32;
 
     /** A finished task's next_retry_time is when it finished. */
@@ -42,7 +45,10 @@ final class RefusedTasks {
         SELECT id FROM async_task FORCE INDEX (PRIMARY) WHERE id IN ((…)) FOR UPDATE SKIP LOCKED
         """, "?");
 
-    /** Covers calls that overlap the start or the end of an outage. */
+    /**
+     * A success shows a working shop only if it lies this far inside the time between a task's first and last refusal.
+     * That leaves out calls that overlap the start or the end of an outage.
+     */
     private static final Duration MARGIN = Duration.ofSeconds(10);
 
     private RefusedTasks() {}

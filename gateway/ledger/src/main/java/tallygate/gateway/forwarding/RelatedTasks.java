@@ -16,7 +16,10 @@ import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.store.TaskOrderingSql;
 
-/** Finds the events that a route gets about the same object, payment or order as a given one. */
+/**
+ * Reads the events that a route gets about the same object, payment or order as a given one, so that the caller can
+ * tell whether a newer event has outdated it. Events without a provider's time cannot be compared, and are left out.
+ */
 public final class RelatedTasks {
     private static final String SELECT = """
         SELECT id, source, biz_id, event_type, provider_txn_id, occurred_at, created_at, payment_flags, payment_facts,
@@ -46,7 +49,7 @@ public final class RelatedTasks {
 
     private RelatedTasks() {}
 
-    /** @param source the route's scope of event ids */
+    /** @param source the value of column {@code source}: the account, with the route if that is an additional one */
     public static List<RelatedTask> of(
             JdbcSession session, String source, String order, String object, PaymentInfo payment) throws SQLException {
         List<RelatedTask> related = new ArrayList<>(find(session, BY_ORDER, order, source));
@@ -77,7 +80,7 @@ public final class RelatedTasks {
         });
     }
 
-    /** Those of the tasks that are in this scope of event ids and have a time. */
+    /** Reads those of the tasks that have this {@code source} and a provider's time. */
     public static List<RelatedTask> among(JdbcSession session, String source, Collection<TaskId> tasks)
             throws SQLException {
         return Batches.list(session, AMONG, tasks, RelatedTasks::read, IdColumns.column(source));

@@ -15,8 +15,19 @@ import java.util.function.Predicate;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.ledger.Report.Basis;
 
-/** Turns the amounts that a provider reports, such as running totals, into what each effect alone moves. */
+/**
+ * Turns the amounts that a provider reports into what each effect alone moves, for {@link Balance}. An <em>effect</em>
+ * is one movement of money, such as a capture or a refund. The constructor applies all rules in turn, each to the
+ * reports of one {@link Basis}, and {@link #amountOf} gives the result.
+ *
+ * <p>Example: a provider reports refunded totals of 30.00 and then 50.00. The first refund moves 30.00 and the second
+ * 20.00. Such effects, whose amounts depend on each other, share a <em>pool</em>.
+ */
 final class AmountRules {
+    /**
+     * @param isOpening the movement is older than the account's opening, so it is known but gets no entry
+     * @param isSeparate it is an operator's adjustment, which counts in full beside the provider's amounts
+     */
     private record Item(Report report, Instant time, String payment, boolean isOpening, boolean isSeparate) {
         EffectKey effect() {
             return report.effect();
@@ -27,7 +38,10 @@ final class AmountRules {
         }
     }
 
-    /** Earlier versions replaced a running total with its increase, so all that they booked precedes any new total. */
+    /**
+     * The order in which running totals are added up. Totals that an earlier version has delivered ({@code isFinal})
+     * come first, because that version replaced each with its increase.
+     */
     private static final Comparator<Item> RUNNING_ORDER = Comparator.comparing(
                     (Item item) -> !(item.report().isFinal() && item.has(Basis.RUNNING_TOTAL)))
             .thenComparing(Item::time)
@@ -86,6 +100,7 @@ final class AmountRules {
         reversals();
     }
 
+    /** The signed amount; empty if it is unknown, or if the effect is a reversal whose target is not known. */
     Optional<Money> amountOf(EffectKey effect) {
         return Optional.ofNullable(amounts.get(effect)).map(amount -> effect.sign() < 0 ? amount.negated() : amount);
     }
@@ -143,7 +158,10 @@ final class AmountRules {
         }
     }
 
-    /** An old total that repeats an announced one under another key must not take its place. */
+    /**
+     * True if a total from before the opening only repeats a newly reported one under another key, and so moves
+     * nothing.
+     */
     private static boolean isRestatedTotal(Item item, List<Item> sameKind) {
         return item.isOpening()
                 && item.has(Basis.RUNNING_TOTAL)
@@ -268,6 +286,7 @@ final class AmountRules {
         }
     }
 
+    /** Gives the reversal its amount. Returns false if none of its targets has an amount yet. */
     private boolean reverse(Item item, Map<EffectKey, Long> reversed) {
         EffectKey named = item.report().reverses().orElseThrow();
         List<Item> targets = matching(items, other -> amounts.containsKey(other.effect()) && names(item, named, other));

@@ -15,9 +15,13 @@ import tallygate.gateway.ledger.Fact.Admission.State;
 import tallygate.gateway.ledger.Report.Basis;
 
 /**
- * What a payment's facts add up to. It does not depend on the order in which they arrived.
+ * What a payment's facts add up to: an amount and an order number for each effect, that is, each movement of money. The
+ * result does not depend on the order in which the facts arrived. Only <em>admitted</em> events count, which leaves out
+ * held and voided ones. {@link EntryRules} turns a balance into ledger entries.
  *
- * @param orders by event id, for the admitted events; empty text while none is known
+ * @param positions one for each effect, however many events report it
+ * @param orders the order number of each admitted event, by event id; empty text while none is known
+ * @param conflicts events that disagree about an amount or an order, which booking reports as discrepancies
  */
 public record Balance(List<Position> positions, Map<String, String> orders, List<Conflict> conflicts, boolean isTest) {
     private static final Comparator<Fact> BY_TIME =
@@ -35,6 +39,7 @@ public record Balance(List<Position> positions, Map<String, String> orders, List
 
     public static final Balance EMPTY = new Balance(List.of(), Map.of(), List.of(), false);
 
+    /** Adds up each billing period of a subscription by itself. Any other payment is a single period. */
     public static Balance of(List<Fact> all) {
         List<List<Fact>> periods = Subscriptions.periods(all);
         if (periods.size() == 1) {
@@ -101,7 +106,7 @@ public record Balance(List<Position> positions, Map<String, String> orders, List
                         && all.stream().anyMatch(fact -> fact.collects() && fact.mode() == Mode.TEST));
     }
 
-    /** The positions that the ledger enters. */
+    /** The positions that get entries: all but those from before the account's opening. */
     public List<Position> counted() {
         return positions.stream()
                 .filter(position -> !position.source().isOpening())
@@ -129,7 +134,10 @@ public record Balance(List<Position> positions, Map<String, String> orders, List
         return facts.stream().anyMatch(fact -> fact.mode() == mode);
     }
 
-    /** Once the movement is reversed, the ledger agrees with the denial. */
+    /**
+     * A conflict if another event says that this movement has not happened. It ends once the movement is reversed,
+     * since the ledger then agrees with the denial.
+     */
     private static Optional<Conflict> denial(Fact source, List<Fact> facts) {
         EffectKey effect = report(source).effect();
         return facts.stream()

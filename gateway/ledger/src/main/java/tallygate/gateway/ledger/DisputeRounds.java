@@ -12,10 +12,12 @@ import tallygate.callback.EffectKind;
 /**
  * Tells apart the movements of a dispute that is decided more than once under one id. By the provider's times, an event
  * repeats the last movement in its direction, unless the money has moved the other way since. It then starts a new
- * round, with a key such as {@code charged-back:du_1:round-2}.
+ * <em>round</em>. Example: dispute {@code du_1} takes 50.00, is won, and takes 50.00 again. The second chargeback gets
+ * the key {@code charged-back:du_1:round-2}, so that it is booked and not taken for a duplicate.
  *
- * <p>Only a {@linkplain Report#isDisputeStep step} starts a round. So an event without a time starts none, and neither
- * does one that 0.12.0 or earlier stored, whose money a person may have booked by hand.
+ * <p>Only a {@linkplain Report#isDisputeStep step}, an event whose time can be compared with the others', starts a
+ * round. So an event without a time starts none, and neither does one that 0.12.0 or earlier stored, whose money a
+ * person may have booked by hand.
  */
 public final class DisputeRounds {
     private static final String ROUND = ":round-";

@@ -11,8 +11,10 @@ import java.util.regex.Pattern;
 import tallygate.callback.EffectKind;
 
 /**
- * Enters a payment's balance less what is already entered. Each effect has at most one standing entry; to change it,
- * that entry is reversed in full and the effect is entered again.
+ * Works out the ledger entries that a payment lacks: its {@link Balance} less what is already entered. An
+ * <em>effect</em> is one movement of money, and has at most one <em>standing</em> entry, which is one that has not been
+ * reversed. To change it, that entry is reversed in full and the effect is entered again. Example: moving 50.00 from
+ * order A to order B adds -50.00 on A and +50.00 on B.
  */
 public final class EntryRules {
     private static final Pattern CORRECTION = Pattern.compile("(.*):([^:]+)-correction-(\\d{1,9})", Pattern.DOTALL);
@@ -68,7 +70,10 @@ public final class EntryRules {
         return standing;
     }
 
-    /** An entry keeps its order when the event that named it is withdrawn and no other names one. */
+    /**
+     * False if the entry must be reversed, because its amount is no longer known or its order or currency has changed.
+     * An entry keeps its order when the event that named it is withdrawn and no other names one.
+     */
     private static boolean fits(Entry entry, Position position) {
         return position.amount().isPresent()
                 && (position.order().isEmpty() || position.order().equals(entry.order()))
@@ -79,7 +84,11 @@ public final class EntryRules {
                                 .equals(entry.amount().currency()));
     }
 
-    /** Makes the pool's standing entries add up to its balance, with as few corrections as possible. */
+    /**
+     * Makes the standing entries of a pool, the effects whose amounts depend on each other, add up to its balance with
+     * as few corrections as possible. Example: a refunded total of 50.00 was entered, and then the earlier total of
+     * 30.00 arrives. The sum is already right, so the late event gets an entry of 0 and nothing is reversed.
+     */
     private void settle(List<Position> pool) {
         List<Position> open = new ArrayList<>();
         long missing = 0;

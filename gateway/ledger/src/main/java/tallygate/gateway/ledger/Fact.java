@@ -11,10 +11,14 @@ import tallygate.callback.PaymentFacts.Mode;
 import tallygate.gateway.task.DedupKey;
 
 /**
- * What one event says about its payment.
+ * What one event says about its payment. {@link Balance} adds up a payment's facts. An operator's adjustment or choice
+ * of an order is a fact too, with an event id that starts with one of the prefixes below.
  *
  * @param ids the known ids of the payment, the provider's payment id first
+ * @param report the movement of money that the event books; empty if it books none
+ * @param reference the order number that the event names, and how far that is trusted
  * @param time by the provider's clock, or when the event was stored if it names no time
+ * @param announcement money that the event mentions without booking it, which is reported while no entry matches
  */
 public record Fact(
         String eventId,
@@ -132,7 +136,10 @@ public record Fact(
         return isAdjustment() && report.map(Report::basis).equals(Optional.of(Report.Basis.CAPTURED_FUNDS));
     }
 
-    /** A dispute that began before the opening can still move money again after it. */
+    /**
+     * True if the movement is older than the account's opening, and so gets no entry. False for a later round of a
+     * dispute, because one that began before the opening can still move money again after it.
+     */
     public boolean isOpening() {
         return source == Source.OPENING
                 && report.map(Report::effect)
@@ -191,7 +198,7 @@ public record Fact(
         return report.isPresent() && report.get().effect().collects();
     }
 
-    /** It still belongs to its payment, but names neither money nor an order. */
+    /** The fact without its money and its order. It still belongs to its payment. */
     public Fact withoutReport() {
         var none = new OrderReference("", reference.tier(), reference.rank());
         return new Fact(eventId, account, keys(), Optional.empty(), none, time, mode, source, admission, announcement);

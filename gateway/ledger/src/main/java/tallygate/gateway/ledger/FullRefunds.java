@@ -6,7 +6,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import tallygate.callback.EffectKind;
 
-/** Tells whether all the money of a recovered payment has gone back, even while its copy is held and does not count. */
+/**
+ * Tells whether a recovered payment has been refunded in full. A <em>copy</em> is a payment that was recovered from a
+ * statement or a query, because its webhook never came. On a route that forwards original webhooks, a copy is held and
+ * does not count in the ledger, so these rules add it up as if it did. Once all its money has gone back, the shop has
+ * nothing to fulfil, and the callers book the copy without sending it.
+ */
 public final class FullRefunds {
     private FullRefunds() {}
 

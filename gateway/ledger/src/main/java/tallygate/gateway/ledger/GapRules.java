@@ -10,7 +10,15 @@ import java.util.Optional;
 import tallygate.callback.Announcement;
 import tallygate.callback.EffectKind;
 
-/** Finds the announcements of a payment that no movement matches, and refunds beyond what it collected. */
+/**
+ * Finds a payment's <em>gaps</em>: events that tell of money which its entries do not explain. A gap that lasts becomes
+ * an {@code unbooked-event} discrepancy. Most come from an <em>announcement</em>, money that an event mentions without
+ * booking it. Others are doubtful running totals, and refunds beyond what the payment collected.
+ *
+ * <p>Example: an event announces that 20.00 has been refunded so far, but no refund event has come. That is a gap until
+ * refunds of 20.00 are booked. The rules are more lenient for an <em>older payment</em>, whose collection the ledger
+ * has not booked, because some of its movements may be older than the gateway.
+ */
 public final class GapRules {
 
     private final List<Fact> all;
@@ -50,6 +58,7 @@ public final class GapRules {
         return Collections.unmodifiableMap(gaps);
     }
 
+    /** Why this event is a gap; empty if the ledger explains all the money that it tells of. */
     private Optional<Gap.Cause> unmatched(Fact fact) {
         if (fact.source().isHistory()) {
             return Optional.empty();
@@ -122,8 +131,8 @@ public final class GapRules {
     }
 
     /**
-     * The event books one movement and states the sum of all. That of an older payment includes what the shop has
-     * booked itself.
+     * True if the event books one movement and states a total that all known movements do not reach. Never for an older
+     * payment, whose total includes what the shop has booked itself.
      */
     private boolean isShortOfTotal(Fact fact) {
         Map<EffectKey, Long> amounts = new HashMap<>();

@@ -3,13 +3,14 @@ package tallygate.gateway.ledger;
 import java.time.Instant;
 
 /**
- * A movement that a person has booked: an adjustment, or a missing webhook that was accepted. The provider may still
- * report it, and under another key.
+ * Money that an operator has booked because no webhook reported it. An <em>adjustment</em> has a ledger entry and a
+ * task. An <em>acceptance</em> has neither: the operator resolved the discrepancy about the missing movement. The
+ * provider may still report the money, even under another key, so {@link HandPair} compares its events with these.
  *
  * @param task of the adjustment; 0 for an acceptance
  * @param amount without sign
  * @param time when the person says that the money moved
- * @param isInShop the receivers have it without a delivery
+ * @param isInShop the operator says that the receivers have the money already, so it is not delivered
  */
 public record HandBooking(
         String account,
@@ -24,6 +25,7 @@ public record HandBooking(
 
     /** The names are stored. */
     public enum State {
+        /** The provider has not reported it, so new movements are compared with it. */
         OPEN,
         /** The provider has reported it, so no other movement can be this one. */
         CONFIRMED,
@@ -52,7 +54,7 @@ public record HandBooking(
         return new HandBooking(account, otherEffect, task, otherOrder, amount, time, isInShop, state, bookedAt);
     }
 
-    /** The note that the receivers have the provider's movement by this booking. */
+    /** A confirmed booking which records that the receivers have the provider's movement through this one. */
     public HandBooking standingFor(EffectKey reported) {
         return new HandBooking(account, reported, 0, order, amount, time, true, State.CONFIRMED, bookedAt);
     }

@@ -6,7 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import tallygate.callback.EffectKind;
 
-/** A movement and a hand booking that may be the same money. Nothing else in the gateway compares the two. */
+/**
+ * A movement that the provider reports and an operator's hand booking that may be the same money. Nothing else in the
+ * gateway compares the two. Example: an operator enters a refund of 7.00 on order A, and two days later a refund
+ * webhook for A arrives. If reference, amount and order are all equal, the two count once. Otherwise the webhook waits
+ * until an operator says whether they are the same.
+ */
 public record HandPair(Movement movement, HandBooking booking) {
     /**
      * A refund can complete days after it was booked. A later movement on the order, such as a renewal, is another one.
@@ -49,6 +54,10 @@ public record HandPair(Movement movement, HandBooking booking) {
         return sharesKey() && hasEqualAmount() && hasEqualOrder();
     }
 
+    /**
+     * True if an open booking of a fitting kind is tied to the movement: by a reference or a payment, by its order
+     * within {@link #ORDER_WINDOW}, or, for a movement without an order, by its amount within {@link #AMOUNT_WINDOW}.
+     */
     private boolean isPossible() {
         if (!booking.isOpen()
                 || !(booking.effect().isSameKind(movement.effect()) || isUndoing())
@@ -76,8 +85,8 @@ public record HandPair(Movement movement, HandBooking booking) {
     }
 
     /**
-     * More than the order is alike. An adjustment is how a person supplies a missing amount, so that is no reason to
-     * ask.
+     * True if the two have more in common than the order number. False for a movement without an amount: an adjustment
+     * is how a person supplies a missing amount, so that is no reason to ask.
      */
     public boolean isLikely() {
         return movement.amount().isPresent()
@@ -140,6 +149,7 @@ public record HandPair(Movement movement, HandBooking booking) {
         return movement.amount().equals(Optional.of(booking.amount()));
     }
 
+    /** True if the movement comes from a running total and is larger than the booking, which may be a part of it. */
     public boolean mayBeIncluded() {
         return movement.isTotal() && movement.minor() > booking.amount().minor();
     }

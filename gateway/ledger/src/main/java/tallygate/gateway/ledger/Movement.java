@@ -13,10 +13,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A movement as the provider reports it, for comparison with what was booked by hand.
+ * A movement of money as the provider reports it, without the operators' unconfirmed adjustments. {@link HandPair}
+ * compares it with what was booked by hand, so that the same money does not count twice.
  *
- * @param amount what it enters, without sign; empty if that is not known
- * @param order empty while the shop's is not known
+ * @param amount what the ledger enters for it, without sign; empty if that is not known
+ * @param order the shop's order number; empty while that is not known
  * @param isTotal its amount is the increase of a running total, and includes any movement whose own webhook was lost
  * @param undoes for a reversal, its target if the provider has not reported that
  * @param series shared by the movements whose amounts depend on each other
@@ -143,7 +144,7 @@ public record Movement(
         return !naming.isEmpty() && naming.stream().allMatch(OrderReference::isProvisional) ? "" : order;
     }
 
-    /** If it has no order: the same movement, to be compared also with the hand bookings of these orders. */
+    /** For a movement without an order, a copy that is also compared with the hand bookings of these orders. */
     public Movement mayTake(List<String> orders) {
         Links wider = links;
         for (String other : order.isEmpty() ? orders : List.<String>of()) {

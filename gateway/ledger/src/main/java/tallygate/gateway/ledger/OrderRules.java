@@ -7,7 +7,12 @@ import java.util.List;
 import java.util.Map;
 import tallygate.gateway.ledger.OrderReference.Tier;
 
-/** Chooses the order of an event by the rank of its payment's references, never by their arrival. */
+/**
+ * Chooses the order number of an event from all that its payment's events name, by rank and never by arrival. Example:
+ * a refund names credit note C-7 and its payment names order A. The payment's claim ranks higher, so the refund is
+ * booked on A. If equal claims disagree, the earliest wins and a conflict is recorded. Among an operator's assignments,
+ * the latest wins.
+ */
 final class OrderRules {
     /** @param isForeign made by another payment that merely shares an id with this one */
     private record Claim(Fact fact, boolean isForeign) {
@@ -20,6 +25,11 @@ final class OrderRules {
         }
     }
 
+    /**
+     * Best first: a shop's number before a provider's stand-in id, and this payment's claims before another's. Then
+     * come an operator's choice, an order that was already delivered, the endpoint's {@code order-field}, and last the
+     * other references by tier and rank.
+     */
     private static final Comparator<Claim> BY_RANK = Comparator.comparing(Claim::isProvisional)
             .thenComparing(Claim::isForeign)
             .thenComparing(claim -> claim.reference().tier() != Tier.OPERATOR)

@@ -13,8 +13,10 @@ import tallygate.callback.Announcement;
 import tallygate.callback.PaymentFacts;
 
 /**
- * The periods of a subscription share a record, so that they can take the order it began with. Otherwise each is a
- * payment of its own.
+ * Decides which order number each billing <em>period</em> of a subscription gets. All periods are stored in one payment
+ * record, so that a renewal can inherit the order that the subscription began with. In every other respect, each period
+ * is a payment of its own. Example: January's checkout names order A, and February's renewal names none, so it is
+ * booked on A. An <em>assignment</em> is an operator's choice of an order.
  */
 public final class Subscriptions {
     /** The rank of a subscription's order in one of its periods. */
@@ -48,7 +50,10 @@ public final class Subscriptions {
         return anyNames(facts) && starts(facts).stream().allMatch(start -> start.isOpening() || isLookedUp(start));
     }
 
-    /** The groups of facts that more than a subscription connects. There is one group if they name none. */
+    /**
+     * Splits the facts into periods: groups that share an id other than the subscription's. There is one group if they
+     * name no subscription.
+     */
     public static List<List<Fact>> periods(List<Fact> facts) {
         if (!anyNames(facts)) {
             return List.of(facts);
@@ -137,7 +142,10 @@ public final class Subscriptions {
                         .thenComparing(BY_TIME));
     }
 
-    /** A copy keeps the time of the assignment, so it is older than its period, or an earlier period has it too. */
+    /**
+     * True if the period took the assignment over from an earlier period. Such an assignment keeps its original time,
+     * so it is older than its period, or an earlier period has it too.
+     */
     private static boolean isCarried(Fact assignment, List<Fact> period, List<List<Fact>> periods) {
         Instant start = start(period);
         return periods.stream()

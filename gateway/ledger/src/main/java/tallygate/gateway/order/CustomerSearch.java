@@ -21,7 +21,11 @@ import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.store.CustomerIndex;
 import tallygate.gateway.task.TaskId;
 
-/** Finds the payments of a customer, by the arrival of the latest event that names the customer. */
+/**
+ * Finds the payments of a customer, given a customer id or e-mail address, by the arrival of the latest event that
+ * names the customer. Table {@code payment_customer} holds only keyed hashes (<em>digests</em>) of those values, so the
+ * text is hashed with each key that the table uses.
+ */
 public final class CustomerSearch {
     private static final Logger log = LoggerFactory.getLogger(CustomerSearch.class);
 

@@ -18,7 +18,9 @@ import tallygate.gateway.payment.store.LedgerStore.Cursor;
 import tallygate.gateway.task.store.LongIds;
 
 /**
- * Walks the entries backwards in time until it has enough matches or has read its budget. Skips hours without a match.
+ * Finds one page of matches for the payment list, by reading {@code ledger_entry} backwards in time. It stops at
+ * {@code limit} matches or after about {@link #ENTRIES_MAX} rows, and then returns a cursor from which to go on. Recent
+ * entries are read directly. For older hours, which have summaries, only the hours that may hold a match are read.
  */
 final class EntryScan {
     private static final int ENTRIES_MAX = 10_000;
@@ -60,6 +62,7 @@ final class EntryScan {
         return new Result(hits, readAll(oldest) ? Optional.empty() : Optional.of(position));
     }
 
+    /** Returns true if nothing remains to be searched back to {@code oldest}. */
     private boolean readAll(Instant oldest) throws SQLException {
         long covered = LedgerHours.coveredUntil(session);
         if (!readBackTo(
@@ -93,7 +96,7 @@ final class EntryScan {
         }
     }
 
-    /** @return false if it stopped earlier */
+    /** @return false if the page was full or the row budget was spent before {@code start} was reached */
     private boolean readBackTo(Instant start) throws SQLException {
         while (hits.size() < limit && entries < ENTRIES_MAX) {
             int size = Math.clamp(entries, FIRST_CHUNK, CHUNK_MAX);

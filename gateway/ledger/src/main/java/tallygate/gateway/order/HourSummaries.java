@@ -20,9 +20,14 @@ import tallygate.gateway.task.store.LaneIds;
 import tallygate.gateway.task.store.LongIds;
 
 /**
- * Table {@code ledger_hour}. No index serves a part of an order number, and one on amounts would cost every booking a
- * write. So the orders and amounts of each past hour are copied into one row, which a search reads many times faster
- * than the entries. Table {@code ledger_day} joins the rows of a quiet day in the same way.
+ * Builds the summaries in table {@code ledger_hour}, which speed up the payment search. No index serves a part of an
+ * order number, and one on amounts would cost every booking a write. So the orders and amounts of each past hour are
+ * copied into one row, which a search reads many times faster than the entries. Table {@code ledger_day} joins the rows
+ * of a quiet day in the same way.
+ *
+ * <p>An hour is <em>covered</em> once a mark in {@code retention_mark} has passed it. It then has a row if it has
+ * entries, and that row is due until it is summarised. A late entry counts up the row's {@code changes} and makes it
+ * due again.
  */
 final class HourSummaries {
     private static final int HOURS_PER_STEP = 24;
@@ -43,7 +48,10 @@ final class HourSummaries {
             "UPDATE retention_mark SET last_id = %1$s WHERE name = 'ledger-hours' AND last_id > %1$s"
                     .formatted(LedgerHours.FIRST_OPEN);
 
-    /** A booking from memory judges what is late by the time when its events were stored, so none may be far behind. */
+    /**
+     * Pauses the summaries while an event has waited ten minutes to be booked. Booking uses the time at which its
+     * events were stored to judge whether an entry's hour has a summary to discard, so none may be far behind.
+     */
     private static final String MUST_WAIT = """
         SELECT EXISTS (
                SELECT 1 FROM async_task FORCE INDEX (k_due)

@@ -38,7 +38,10 @@ public record PaymentLine(
                 movements.stream().map(this::withoutFormerHandWork).toList());
     }
 
-    /** What a person has settled on a former order says nothing about how the money reached this one. */
+    /**
+     * Hides a delivery that an operator resolved while the payment was on another order, if the same route has a
+     * delivery on the present order. The old one says nothing about how the money reached this order.
+     */
     private PaymentSummary.Movement withoutFormerHandWork(PaymentSummary.Movement movement) {
         Map<String, Delivery> deliveries = new HashMap<>(movement.deliveries());
         deliveries

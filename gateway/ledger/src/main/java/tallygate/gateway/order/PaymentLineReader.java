@@ -36,7 +36,11 @@ import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.store.LongIds;
 
-/** Completes some entries to the payments that they belong to. */
+/**
+ * Turns the ledger entries that a search has found (<em>hits</em>) into lines of the payment list. Each line shows the
+ * whole payment of a hit: all its entries, and the state of their delivery on each route. A payment whose record is
+ * missing or damaged is shown from its hits alone, and marked as damaged.
+ */
 final class PaymentLineReader {
     private static final MultiRowSql TASKS = MultiRowSql.of(
             "SELECT id, route, status, wait_reason, payment_flags, is_resend FROM async_task WHERE id IN ((…))", "?");
@@ -183,6 +187,7 @@ final class PaymentLineReader {
                 payment.taskIds().reversed().stream().filter(tasks::containsKey).findFirst());
     }
 
+    /** By route, the state of the task that carries the entry, or {@code MANUAL} if an operator must book it there. */
     private static Map<String, Delivery> deliveries(Payment payment, Entry entry, Map<TaskId, RouteDelivery> tasks) {
         Map<String, Delivery> routes = new HashMap<>();
         for (Payment.Carrier carrier : payment.carriers()) {

@@ -34,9 +34,12 @@ import tallygate.gateway.task.TaskId;
 import tallygate.signature.LetterCase;
 
 /**
- * Reads payments, newest first. Every method may throw {@link tallygate.gateway.runtime.StoreException}.
+ * Lists and searches payments for people, newest first and a page at a time. Every method may throw
+ * {@link tallygate.gateway.runtime.StoreException}.
  *
- * <p>Searches by customer first, then by payment id, order and amount.
+ * <p>A search first gives the exact matches of a payment id or order number, then the payments of a customer, and then
+ * scans the entries for parts of order numbers and for amounts. A payment can have many entries, so a listing shows it
+ * on the page of just one of them; see {@link Filter#timeOf}.
  */
 public final class PaymentList {
     /** State and delivery are not stored, so a filter by them reads more payments than it lists. */
@@ -225,7 +228,9 @@ public final class PaymentList {
                 : scan(session, text, isTest, START, limit, hits);
     }
 
-    /** Differs from the cursor of any entry, whose key is never a number. */
+    /**
+     * The cursor for paging through a customer's payments. It holds a task id, and an entry's key is never a number.
+     */
     private static Cursor amongCustomer(long task) {
         return new Cursor(Instant.EPOCH, Long.toString(task));
     }

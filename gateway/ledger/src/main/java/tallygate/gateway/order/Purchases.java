@@ -16,7 +16,11 @@ import tallygate.gateway.payment.Purchase;
 import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.task.EffectKeys;
 
-/** Reads an order's payments from the ledger, without the renewals of subscriptions. */
+/**
+ * Reads an order's payments from the ledger, each with what was paid and what is left after refunds. The callers use
+ * them to find an order that was paid twice or should not have been paid. Renewals of subscriptions are left out, since
+ * they rightly pay the same order again.
+ */
 public final class Purchases {
     private static final String ENTRIES = """
         SELECT e.account, COALESCE(e.corrects, e.effect_key) AS effect, e.payment_id, e.delta_minor, e.currency, e.occurred_at,
@@ -28,7 +32,9 @@ public final class Purchases {
 
     private record Line(
             String account, EffectKey effect, String payment, Money amount, Instant time, long task, boolean mayRecur) {
-        /** Two accounts can share a payment, but not its id otherwise. */
+        /**
+         * Groups lines by payment id and currency. The account is left out, because two accounts can share a payment.
+         */
         List<String> key() {
             return List.of(payment.isEmpty() ? effect.reference() : payment, amount.currency());
         }

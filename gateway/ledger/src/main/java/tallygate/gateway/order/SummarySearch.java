@@ -11,7 +11,11 @@ import tallygate.gateway.jdbc.JdbcSession;
 import tallygate.gateway.jdbc.MultiRowSql;
 import tallygate.gateway.jdbc.Params;
 
-/** Finds the hours in which a text may occur, from the summaries of the days and then those of their hours. */
+/**
+ * Finds the hours whose ledger entries may match a search text, so that {@link EntryScan} can skip all others. Each row
+ * of {@code ledger_day} and {@code ledger_hour} lists the order numbers and amounts of its entries, and the days are
+ * searched first. A row without such a list always counts as a possible match. Hours and days are numbered from 1970.
+ */
 final class SummarySearch {
     private static final int DAYS_PER_STATEMENT = 32;
 

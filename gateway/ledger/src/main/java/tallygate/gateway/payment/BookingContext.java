@@ -51,14 +51,16 @@ public interface BookingContext {
     }
 
     /**
-     * What has become of a route that had a task of a payment: itself while the account still feeds it, or else, for a
-     * main route, the endpoint's present one. Empty if it was removed.
+     * The present settings of a route that had a task of a payment. If the account no longer feeds that route and it
+     * was the main one, the endpoint's present main route takes its place. Empty if the route was removed.
      *
      * @param event any event of the payment
      */
     Optional<Route> route(PaymentTask.Event event, String name, boolean isMain);
 
-    /** The same for a task that may have expired. Empty too if no route has selected its event. */
+    /**
+     * Like {@link #route}, for a task that retention may have deleted. Empty too if no route has selected its event.
+     */
     default Optional<Route> routeOf(Payment.Member member, String account) {
         var event = new PaymentTask.Event(
                 account, "", "", member.route(), "", member.eventId(), "", "", Instant.EPOCH, Customer.NONE);

@@ -3,7 +3,12 @@ package tallygate.gateway.payment;
 import tallygate.gateway.task.TaskState;
 import tallygate.gateway.task.TaskStatus;
 
-/** Why a task is not delivered, and what its receiver has. The names are stored. */
+/**
+ * Records why a task is held or has ended without being delivered, and so whether its receiver has the money. It is
+ * stored with the payment, where it outlives the task. Corrections and the ledger's check read it to know what a
+ * receiver has. A task is <em>withdrawn</em> when booking cancels it, as after a void, and <em>rejected</em> when an
+ * operator ends it while it is held. The names are stored.
+ */
 public enum DeliveryDecision {
     /** The task is under way, failed, delivered, suppressed or ignored. */
     NONE,
@@ -13,7 +18,7 @@ public enum DeliveryDecision {
     BY_HAND,
     /** It was withdrawn or rejected, and the receiver has certainly not applied it. */
     UNSENT,
-    /** The same, after its route's {@code select} had declined it. */
+    /** Like {@link #UNSENT}, for a task that its route's {@code select} condition had declined before. */
     DECLINED,
     /** It was withdrawn or rejected after an attempt that the receiver may have applied. */
     STOPPED;

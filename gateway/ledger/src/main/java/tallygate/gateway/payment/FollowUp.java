@@ -15,8 +15,10 @@ import tallygate.gateway.task.TaskId;
 import tallygate.signature.RawRequest;
 
 /**
- * A task that the ledger creates for an entry that no event's own task can deliver. It copies no payload.
+ * A task that the ledger creates for an entry that no event's own task can deliver, such as the reversal after a void.
+ * Its row copies no payload: the source's payload is read when the task is delivered.
  *
+ * @param route the new task as a member of its payment, which names its route
  * @param model another task of the payment, which supplies the endpoint and provider
  * @param source the task whose event and payload are delivered with the entry; empty for a correction
  */

@@ -12,13 +12,15 @@ import tallygate.gateway.ledger.Movement;
 import tallygate.signature.HashAlgorithm;
 
 /**
- * Asks whether one movement and one hand booking are the same money, and keeps the answer.
+ * A question to an operator, with its answer: are a movement that the provider reports and a hand booking the same
+ * money? A {@code booked-by-hand} discrepancy shows it, and one delivery waits unless it is too late for that.
+ * Resolving the discrepancy answers "same money", and releasing the delivery answers "another movement".
  *
- * @param reference that of its discrepancy
+ * @param reference the reference of that discrepancy
  * @param task the delivery that waits for the answer
  * @param bookingId see {@link HandBooking#id}
  * @param isPart the movement is a running total, of which the hand booking would be a part
- * @param outcome what "same money" does
+ * @param outcome what the gateway does if the answer is "same money"
  */
 public record HandQuestion(
         String account,
@@ -55,7 +57,7 @@ public record HandQuestion(
     public enum Outcome {
         /** The movement replaces the hand booking in the ledger, and nothing is delivered. */
         REPLACE,
-        /** The same, and an operator is asked to check the receivers, because the two differ. */
+        /** Like {@link #REPLACE}, and an operator is asked to check the receivers, because the two differ. */
         REPLACE_AND_CHECK,
         /** The adjustment is voided, and the movement is delivered. */
         CORRECT,

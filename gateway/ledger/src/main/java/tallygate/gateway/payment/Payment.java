@@ -16,8 +16,14 @@ import tallygate.gateway.ledger.Subscriptions;
 import tallygate.gateway.task.TaskId;
 
 /**
- * All that the ledger knows about one payment. It holds no personal data and outlives the payment's tasks.
+ * All that the ledger knows about one payment, stored in one row of table {@code payment}. It holds no personal data
+ * and outlives the payment's tasks, which <em>expire</em> when retention deletes them. A <em>scope</em> identifies a
+ * route within the payment; see {@link #MAIN}.
  *
+ * @param facts what each event says about the money
+ * @param members the payment's tasks on all routes
+ * @param carriers for each entry and route, the task that delivers it
+ * @param baselines what operators were last told that a plugin's shop should show
  * @param logLength the number of records in its log; 0 for an ordinary payment, which has none
  */
 public record Payment(
@@ -137,8 +143,8 @@ public record Payment(
     }
 
     /**
-     * Takes the changed facts of its own adjustments. One that reports nothing any more was replaced by the provider's
-     * movement.
+     * The payment with these new versions of its adjustments' facts. An adjustment that reports nothing any more was
+     * replaced by the provider's movement, and its entry is reversed.
      */
     public Payment withAdjustments(List<Fact> changed) {
         Payment payment = this;

@@ -20,7 +20,14 @@ import tallygate.gateway.task.TaskState;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 
-/** A task as the ledger sees it. */
+/**
+ * A row of {@code async_task} as booking reads it: one event of a payment on one route.
+ *
+ * @param event what the provider sent
+ * @param booking the columns that booking may change
+ * @param progress the state of the delivery
+ * @param fact what the event says about money
+ */
 public record PaymentTask(TaskId id, Event event, Booking booking, Progress progress, Fact fact) {
     /**
      * @param time by the provider's clock, or when the event was stored if it names no time
@@ -185,8 +192,8 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
     }
 
     /**
-     * Whether it is held in a way that keeps its event out of the ledger. A revocation's hold of a booked task only
-     * stops the delivery, so booking treats that task like any pending one.
+     * Whether the task is held in a way that keeps its event out of the ledger. False if it was already booked when a
+     * key revocation held it: that hold only stops the delivery, so booking treats the task like any pending one.
      */
     public boolean isHeld() {
         boolean isOnlyStopped = isSuspect()
@@ -196,7 +203,7 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
         return state() == TaskState.HELD && !isOnlyStopped;
     }
 
-    /** Whether it arrived under a revoked key, and no operator has released it. */
+    /** Whether the task is a <em>suspect</em>: it arrived under a revoked key, and no operator has released it. */
     public boolean isSuspect() {
         return progress.suspicion() == Suspicion.SUSPECT;
     }
@@ -207,8 +214,9 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
     }
 
     /**
-     * Whether an operator has rejected it as forged, which counts on every route. Ending a suspect that was held for
-     * another reason does not say that: it cancels a recovered copy, or answers a question about a hand booking.
+     * Whether an operator has rejected the task as forged, which voids its event on every route. Ending a suspect that
+     * was held for another reason does not say that: it cancels an event that was recovered without its webhook, or
+     * answers a question about a hand booking.
      */
     public boolean isRejectedAsForged() {
         boolean isHeldCopy = info().event().isRecovered() && booking.effectKey().isEmpty();

@@ -12,8 +12,9 @@ import tallygate.gateway.ledger.Fact.Admission;
 import tallygate.gateway.ledger.Subscriptions;
 
 /**
- * Compares the orders that a payment's webhooks name with those that an operator has chosen. An unchanged shop finds a
- * payment on the provider's order, so it must not get a webhook whose payment was moved.
+ * Tells whether a webhook contradicts an operator's move or void, and so must not be forwarded to a plugin. A plugin
+ * reads the order number from the provider's webhook, so it would book a moved payment on the old order. The class adds
+ * up the payment twice, with and without the operators' facts, and compares the orders.
  *
  * <p>Example: an operator moves a payment from order A to order B. Its webhook names A, and a later refund's leads
  * there too. Booking cancels both, and resends and replays refuse them.

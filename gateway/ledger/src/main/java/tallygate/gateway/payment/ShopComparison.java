@@ -24,16 +24,18 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskState;
 
 /**
- * Finds the movements that an unchanged shop shows differently from the ledger, without I/O. Such a shop gets only the
- * provider's own webhooks, which know nothing of an operator's decisions. So the webhooks of its route are added up
- * twice, as the provider sent them and with the decisions. A difference needs no known cause.
+ * Finds the movements that a plugin's shop shows differently from the ledger, without I/O. A plugin, on a route with
+ * {@code format: original}, gets only the provider's own webhooks, which know nothing of an operator's decisions. So
+ * the webhooks of its route are added up twice, as the provider sent them and with the decisions. A difference needs no
+ * known cause.
  *
  * <p>Example: a payment of 50.00 is forwarded, and then voided. Its webhook adds up to 50.00 without the void and to
- * nothing with it, so an operator must correct the shop. Had the void come before the webhook left, both sums would
- * be nothing.
+ * nothing with it, so an operator must correct the shop. Had the void come before the webhook left, both sums would be
+ * nothing.
  *
  * <p>After a report, the operator makes the shop agree with the ledger, which is the movement's new {@link Baseline}.
- * It differs again when the ledger changes it, or when the shop gets another webhook that contradicts it.
+ * It differs again when the ledger changes it, or when the shop gets another webhook that contradicts it. Money is
+ * <em>typed</em> if a person has entered it in the shop by hand.
  */
 public final class ShopComparison {
     /** What the shop knows of an event. Of an event's tasks, the one with the first of these counts. */
@@ -58,7 +60,7 @@ public final class ShopComparison {
 
     /**
      * @param payment with the decisions about its tasks
-     * @param scope the route's
+     * @param scope identifies the route within the payment; see {@link Payment#MAIN}
      * @param tasks those that have not expired
      */
     public ShopComparison(Payment payment, String scope, Map<TaskId, PaymentTask> tasks) {
@@ -196,6 +198,10 @@ public final class ShopComparison {
         return payment.members().stream().filter(member -> member.scope().equals(scope));
     }
 
+    /**
+     * True if the movement needs a new report. Without a baseline, it must differ in the shop. With one, either the
+     * ledger has a newer entry, or it differs and has had a further webhook or a new order since.
+     */
     private boolean isUnreported(ShopMovement movement) {
         List<Baseline> baselines = baselines(movement);
         List<Entry> entries = entries(movement);
@@ -222,6 +228,7 @@ public final class ShopComparison {
                         .isPresent();
     }
 
+    /** True if the shop may show other sums or another order than the ledger, with or without the webhooks in doubt. */
     private boolean differs(ShopMovement movement) {
         Map<String, Long> wanted = sums(decided, movement);
         boolean isMoved =
@@ -242,8 +249,9 @@ public final class ShopComparison {
     }
 
     /**
-     * The ledger cannot book a capture or a reversal before what it follows. If that is then typed into a shop which has had
-     * the capture, it is there twice. If the shop has had the reversal, it stays.
+     * True if a person typed the movement into the shop after the webhook of its capture or reversal had come. The
+     * ledger cannot book a capture or a reversal before what it follows. A shop that had the capture then has the money
+     * twice, and one that had the reversal keeps the typed money.
      */
     private boolean wasTypedAfterItsSequel(ShopMovement movement) {
         return members()

@@ -13,8 +13,10 @@ import tallygate.gateway.ledger.Report;
 import tallygate.gateway.ledger.Subscriptions;
 
 /**
- * What an unchanged shop keeps one amount for: the stages of a payment, the running totals of its refunds, or a refund
- * or dispute with its reversal. The shop books it from any of its webhooks, whichever of them has the entry.
+ * A group of the ledger's effects for which a plugin's shop keeps one amount: the stages of a payment, the running
+ * totals of its refunds, or a refund or dispute with its reversal. The shop books that amount from any of the group's
+ * webhooks, whichever of them has the entry. So {@link ShopComparison} compares shop and ledger by group. Example: a
+ * refund of 7.00 and its later failure are one group, which adds up to nothing.
  */
 public record ShopMovement(SequencedSet<EffectKey> effects) {
     public static List<ShopMovement> of(List<Fact> facts, List<Entry> entries) {

@@ -11,7 +11,11 @@ import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.task.TaskId;
 
-/** Words a difference between the shop's balance and the ledger. */
+/**
+ * Builds the discrepancy for an order whose balance in the shop differs from the ledger's sum, and suggests a cause.
+ * Example: the ledger has 50.00 less a refund of 7.00, and the shop says 50.00. The difference equals the refund's
+ * entry, so the text says that the shop may not have booked that one.
+ */
 final class BalanceFindings {
     private BalanceFindings() {}
 
@@ -79,7 +83,10 @@ final class BalanceFindings {
                 .orElseGet(() -> Sentence.of("probe.entry", part.entry().publicKey(), amount));
     }
 
-    /** Why a probe may never have agreed, as the reason of its alert. */
+    /**
+     * Guesses why a probe has never agreed with the ledger: it always gives 0, it gives major units, or neither. The
+     * result selects the text of the alert.
+     */
     static String likelyCause(List<BalanceStore.Progress> differences) {
         if (differences.stream().allMatch(one -> one.shopMinor() == 0)) {
             return "balance-zero";

@@ -15,8 +15,11 @@ import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.admin.AdminStore;
 
 /**
- * The part of {@link OutcomeProbeJob} that compares orders' balances with the ledger. It finds the due orders, gives them
- * to a {@link BalanceRound}, and alerts about a probe that cannot be relied on.
+ * The part of {@link OutcomeProbeJob} that compares orders' balances with the ledger. It finds the due orders, gives
+ * them to a {@link BalanceRound}, and alerts about a probe that cannot be relied on.
+ *
+ * <p>A <em>probe</em> is a query on the shop's database, or a URL of the receiver, that says what the shop has booked
+ * for an order. A URL need not give balances, so it is asked for them only once it has given one unasked.
  */
 public final class BalanceProbes {
     private static final Duration REVIEW_INTERVAL = Duration.ofSeconds(15);
@@ -53,9 +56,9 @@ public final class BalanceProbes {
     }
 
     /**
-     * Ends the alerts of all routes but those that have books.
+     * Ends the alerts of all routes but these, whose probes can ask for balances.
      *
-     * @param configured also those without a probe
+     * @param configured all routes, also those without a probe
      */
     void retain(Set<String> routes, Set<String> configured) {
         this.configured = configured;
@@ -138,6 +141,7 @@ public final class BalanceProbes {
         return context.remembering().openings();
     }
 
+    /** Returns what is known of the route's probe. When that is stale, reads it again and updates the route's alert. */
     private Review review(ShopBooks books, int batch) {
         String route = books.route();
         String digest = books.probe().digest();

@@ -21,8 +21,13 @@ import tallygate.gateway.probe.BalanceStore.Progress;
 import tallygate.gateway.probe.BalanceStore.State;
 
 /**
- * Compares the balances of some orders with the ledger, once. A difference is reported when a second round confirms it,
- * and never sends anything.
+ * Asks a shop once for the balances of some orders, compares them with the ledger, and stores when to ask about each
+ * again. It never sends a delivery. An order is compared only when it is <em>at rest</em>: its deliveries have ended,
+ * and the probe's delay {@code after} has passed.
+ *
+ * <p>Example: the ledger has 50.00 and the shop says 0. The first round only notes that. If a round a minute later
+ * still finds a difference, it opens {@code shop-differs}, and a later agreement closes it. A probe that has never
+ * agreed with the ledger is <em>unproven</em> and opens nothing, since its query may be what is wrong.
  */
 final class BalanceRound {
     private static final Duration CONFIRMATION = Duration.ofMinutes(1);
@@ -136,6 +141,7 @@ final class BalanceRound {
         return unconfirmed;
     }
 
+    /** False if the shop failed or left out an order, so that the caller does not start the next batch at once. */
     boolean isAnswered() {
         return isAnswered;
     }
@@ -204,6 +210,11 @@ final class BalanceRound {
         }
     }
 
+    /**
+     * Looks for another explanation first: an unfinished delivery or refund, an open {@code effect-missing}, an
+     * operator's acceptance of this very difference, or a refund without a webhook. Only then is the difference
+     * confirmed.
+     */
     private void takeDifference(Order order, LedgerSum.Known sum, long shopMinor) throws InterruptedException {
         long ledgerMinor = sum.total().minor();
         if (!sum.isSettled()) {

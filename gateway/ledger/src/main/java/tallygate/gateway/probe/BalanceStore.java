@@ -37,9 +37,11 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.store.ProbeScheduler;
 
 /**
- * Stores the questions about orders' balances. Every method may throw {@link StoreException}.
- *
- * <p>Keeps the questions in {@code balance_probe}, and what is known of each probe in {@code probe_query}.
+ * Stores the state of the comparison between shops' balances and the ledger. A <em>probe</em> is the query or URL that
+ * gives a shop's balances, and {@code probe_query} has what is known of each, under a digest that identifies it. A
+ * <em>question</em> is a row of {@code balance_probe}: an order that a route's probe must ask about, with its due time
+ * and last result. A new movement of the order raises the question's version, which keeps a comparison that is under
+ * way from deleting or postponing it. Every method may throw {@link StoreException}.
  */
 public final class BalanceStore {
     private static final int SAMPLE_MAX = 10;
@@ -157,7 +159,11 @@ public final class BalanceStore {
      */
     public record Progress(State state, Instant since, int asked, long ledgerMinor, long shopMinor, Sentence error) {}
 
-    /** One stored question. */
+    /**
+     * One stored question.
+     *
+     * @param discrepancy the id of the discrepancy that was opened for the order; 0 for none
+     */
     public record Question(String route, int version, Progress progress, long discrepancy) {}
 
     /**
@@ -170,6 +176,8 @@ public final class BalanceStore {
             String key, OrderRecords records, List<Question> questions, Optional<DiscrepancyRow> report, Instant now) {}
 
     /**
+     * How far a probe can be trusted. Its differences are reported only once it {@code hasAgreed}.
+     *
      * @param givesBalances its latest answers about orders had balances
      * @param hasAgreed it has once given the ledger's sum, and that was not 0
      * @param routes all that have ever had the probe
@@ -330,9 +338,12 @@ public final class BalanceStore {
     }
 
     /**
+     * Stores the result of a comparison, and when to ask about the order again.
+     *
      * @param route gets the question if there is none yet
      * @param delay empty to ask again only after the next movement
-     * @param finding is opened or updated in the same transaction; if the order has got another report meanwhile, nothing is stored
+     * @param finding is opened or updated in the same transaction; if the order has got another report meanwhile,
+     *     nothing is stored
      */
     public void keep(
             String route,

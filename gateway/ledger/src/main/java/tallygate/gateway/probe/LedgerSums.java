@@ -31,8 +31,12 @@ import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.routing.OpeningFacts;
 
 /**
- * Adds up the entries of an order that some routes select. Those routes feed the same books, so an entry that two of
- * them have had counts once. Has no side effects.
+ * Works out the balance that a shop should have for one order: the sum of the entries that the shop's routes select.
+ * Those routes feed the same books, so an entry that two of them have had counts once. Has no side effects.
+ *
+ * <p>The result is {@code NoMoney} if the routes have had nothing, and {@code Unknown} if no sum can be compared, as
+ * with two currencies. A sum is <em>settled</em> once all its deliveries have ended and no correction waits for an
+ * operator.
  */
 final class LedgerSums {
     private static final Set<EffectKind> OF_DISPUTES = Set.of(EffectKind.CHARGED_BACK, EffectKind.CHARGEBACK_REVERSED);
@@ -58,6 +62,7 @@ final class LedgerSums {
     private LedgerSum sum() {
         Set<String> names = new HashSet<>(routes);
         List<LedgerSum.Part> parts = new ArrayList<>();
+        // True if a route forwards the provider's webhooks to a plugin, whose balance may leave out chargebacks.
         boolean isUnchangedShop = false;
         for (Payment payment : records.payments()) {
             List<Receipt> receipts = receipts(payment);
@@ -156,7 +161,8 @@ final class LedgerSums {
         Set<String> declined = new HashSet<>();
         for (Payment.Member member : payment.members()) {
             TaskRow task = tasks.get(member.task());
-            // A held copy that the shop has already is marked like a payment that select has declined.
+            // A held, recovered event that the shop has already is marked like a payment that select has declined. It
+            // still counts.
             if (task != null
                     && task.payment().route().isDeclinedBySelect()
                     && !(task.payment().event().isRecovered()

@@ -31,10 +31,13 @@ import tallygate.gateway.task.work.ProbeParameter;
 import tallygate.gateway.task.work.ProbeStore;
 
 /**
- * Stores the probes that ask a shop's database about a payment's order. Every method may throw {@link StoreException}.
+ * The SQL of {@link OrderProbes}, which runs a configured <em>query</em> on a shop's database to ask whether a
+ * payment's order is paid. Every method may throw {@link StoreException}.
  *
- * <p>Keeps the probes in {@code task_probe}, where {@code asked} counts the noes and {@code answered_at} is the latest
- * one.
+ * <p>A <em>probe</em> is one such question about a task, and a row of {@code task_probe}. There {@code asked} counts
+ * the noes, and {@code answered_at} is the latest one. Table {@code probe_query} records how far each query can be
+ * trusted: its noes are reported only once it has said yes to some order. A yes is <em>unclear</em> if not every row
+ * gave true, 1 or a Unix time.
  */
 public final class OrderProbeStore {
     private static final String DUE = """

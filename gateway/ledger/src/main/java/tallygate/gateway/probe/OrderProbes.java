@@ -29,8 +29,13 @@ import tallygate.gateway.task.work.ProbeParameter;
 import tallygate.gateway.task.work.ProbeStore;
 
 /**
- * The part of {@link OutcomeProbeJob} for routes that ask a shop's database. A no is reported and asked again, and
- * never sends anything. A clear yes ends the other reports that the shop may lack the payment.
+ * The part of {@link OutcomeProbeJob} for routes that run a query on the shop's database to ask whether an order is
+ * paid. It never sends a delivery. A no about a delivered payment opens {@code effect-missing} and is asked again, but
+ * is reported only once the query has said yes to some order, since the query may be wrong.
+ *
+ * <p>Payments that another discrepancy says the shop may lack, such as one whose webhook never came, are asked about
+ * too. A clear yes, in which every row gave true, 1 or a Unix time, ends those reports if the order has no other
+ * payment.
  */
 public final class OrderProbes {
     private static final Duration REVIEW_INTERVAL = Duration.ofSeconds(15);
@@ -72,7 +77,11 @@ public final class OrderProbes {
         }
     }
 
-    /** @return whether there may be more to do at once */
+    /**
+     * Asks about one batch of the route's due payments, leaving out those that were refunded in full.
+     *
+     * @return whether there may be more to do at once
+     */
     boolean run(String route, OrderQuery query, int batch, Consumer<Answer> counter) {
         Review review = review(route, query);
         List<Probe> due = store.claim(route, batch, OutcomeProbeJob.retryDelay(0));

@@ -15,8 +15,10 @@ import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.task.TaskRow;
 
 /**
- * Reports the deliveries whose keys a receiver finds only under another name. It may have been renamed and have them,
- * or be a second receiver that lacks them. A route has one open discrepancy, and gets another once that is resolved.
+ * Opens the {@code other-name} discrepancy. A receiver stores each idempotency key under its own name, and here a probe
+ * has found a delivery's key only under another name. Either the receiver was renamed and has the delivery, or a second
+ * receiver shares its table and this one lacks it. Only an operator can tell, so nothing is sent again. A route has one
+ * open discrepancy, and gets another once that is resolved.
  */
 final class OtherNameReport {
     private static final String KIND = DiscrepancyKind.OTHER_NAME.code();

@@ -18,7 +18,13 @@ import tallygate.gateway.task.work.OrderQuery;
 import tallygate.gateway.task.work.ProbeParameter;
 import tallygate.gateway.text.ErrorText;
 
-/** Keeps one {@code probe-failing} open for each route whose query on the shop's database, or whose balances, cannot be relied on. */
+/**
+ * Raises and ends a route's {@code probe-failing} alert, which says that the check of its shop cannot be relied on. One
+ * {@code update} serves a query that answers whether an order is paid, and the other a probe for balances. The alert
+ * names the first cause that applies: lasting errors, a probe that has never confirmed an order, unclear answers, or
+ * most orders going unchecked. <em>Unjudged</em> orders are those whose difference was not reported, because the probe
+ * has never confirmed one.
+ */
 final class ProbeAlerts {
     private static final int UNJUDGED_MIN = 3;
 

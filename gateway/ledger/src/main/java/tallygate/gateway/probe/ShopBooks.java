@@ -11,9 +11,12 @@ import tallygate.callback.handler.BalanceProbe;
 import tallygate.gateway.worker.policy.ProbeRule;
 
 /**
- * A shop's balances, as one route's probe reads them.
+ * One route's access to a shop's order balances. Routes whose probes have the same digest read the same books, so their
+ * entries are added up together and they share one alert.
  *
  * @param routes all whose probes read the same books, this one included
+ * @param probe the query or URL that gives the balances
+ * @param after how long the shop gets to book a delivery before it is asked
  */
 public record ShopBooks(String route, SortedSet<String> routes, BalanceProbe probe, Duration after) {
     /** By route, for those whose probes can ask for balances. */

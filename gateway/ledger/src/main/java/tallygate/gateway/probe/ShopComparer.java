@@ -12,7 +12,10 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import tallygate.gateway.payment.store.LedgerStore;
 
-/** Compares the orders of a period with a shop on request, a part per call, newest first. Thread-safe. */
+/**
+ * Compares a shop's order balances with the ledger for a whole period, when an operator asks for it. Each call covers
+ * one part of the period, newest first, and returns the cursor of the next. Thread-safe.
+ */
 public final class ShopComparer {
     /**
      * @param after the {@code next} of the previous part
@@ -38,7 +41,8 @@ public final class ShopComparer {
     }
 
     /**
-     * Does what the probe does, and confirms a difference by asking again at once.
+     * Compares like the background probe, and so opens and closes discrepancies, but confirms a difference by asking
+     * again at once.
      *
      * @param configured all routes
      */

@@ -13,8 +13,12 @@ import tallygate.gateway.jdbc.JdbcSession;
 import tallygate.gateway.ledger.Money;
 
 /**
- * One order's rows in {@code order_question}, one for each account that is asked about it. The shop's reports and the
- * order's sagas change them here, in their own transactions. The inquiry job makes the queries.
+ * Schedules the queries that ask providers whether an open order has been paid, in case its webhook is lost. It holds
+ * one order's rows of {@code order_question}, one for each account to ask. The inquiry job makes the queries.
+ *
+ * <p>Two callers change the rows, in their own transactions. A <em>report</em> is the shop's statement that the order
+ * is open, paid or closed, and may <em>name</em> the account at which it is to be paid. A saga <em>awaits</em> the
+ * order's payment, and has the providers asked once more before it rolls back.
  */
 public final class OrderQuestions {
     /** Stored as the ordinal. */
@@ -39,7 +43,10 @@ public final class OrderQuestions {
           FROM order_question WHERE order_no = ?
         """;
 
-    /** A query that is urgent, or that has a payment to recover, keeps its time. */
+    /**
+     * When a new report or wait restarts a row's schedule. A query that is urgent, or that has a payment to recover,
+     * keeps its time.
+     */
     private static final String RESTARTS =
             "status <> {question.urgent} AND NOT is_paid AND (VALUES(is_awaited) OR NOT is_reported)";
 
@@ -193,7 +200,7 @@ public final class OrderQuestions {
     }
 
     /**
-     * The shop reports the order as closed or failed.
+     * The shop reports the order as closed or failed, so its accounts are asked one last time.
      *
      * @param isRepeat the order's last report had this status too. It may have been about another account
      */

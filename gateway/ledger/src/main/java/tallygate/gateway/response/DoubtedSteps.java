@@ -11,8 +11,10 @@ import tallygate.gateway.response.StoredForm.Verdict;
 import tallygate.gateway.runtime.StoreException;
 
 /**
- * Has {@link ResponseForms} judge the results of an HTTP participant. A doubted step stays done, because that body may
- * be its real result.
+ * Wraps a saga's HTTP participant to notice a 2xx response that may not mean success, such as 200 with
+ * {@code {"code":500}}. {@link ResponseForms} compares the body's shape with the step's usual one, and reports an
+ * unusual one as <em>doubted</em>. A doubted step stays done, because that body may be its real result. Once an
+ * operator has called the shape a failure, the reply becomes unknown instead of done.
  */
 public final class DoubtedSteps implements Participant {
     private static final Reply DONE_WITHOUT_RESULT = new Reply.Done("{}");

@@ -25,8 +25,11 @@ import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.worker.dispatch.HandlerDecorator;
 
 /**
- * Has {@link ResponseForms} judge the 2xx responses of an HTTP route. A doubted delivery stays done, because a retry
- * could book twice at a receiver for which that body means success.
+ * Wraps a route's HTTP handler to notice a 2xx response that may not mean success, such as 200 with an error page.
+ * {@link ResponseForms} compares the body's <em>form</em>, its shape without the values that vary, with the route's
+ * usual one, and reports an unusual one as <em>doubted</em>. A doubted delivery stays done, because a retry could book
+ * twice at a receiver for which that body means success. Once an operator has called the form a failure, the attempt's
+ * outcome becomes unknown, and it is retried.
  */
 public final class DoubtedSuccesses extends HandlerDecorator implements NonBlockingHandler {
     private final ResponseForms forms;

@@ -11,8 +11,11 @@ import tallygate.gateway.ledger.Money;
 import tallygate.gateway.response.StoredForm.Verdict;
 
 /**
- * What the discrepancy about a form shows.
+ * The content of a {@code success-doubted} discrepancy, which asks an operator whether an unusual 2xx response means
+ * success. A <em>form</em> is the shape of a response's body, such as {@code JSON code=500}. A <em>responder</em> is
+ * the route or saga step that gave it.
  *
+ * @param form the form in question
  * @param forms all forms of its responder
  * @param affected the oldest deliveries or sagas that still count as done on this response
  * @param hasMore there are more than {@link #LISTED_MAX}

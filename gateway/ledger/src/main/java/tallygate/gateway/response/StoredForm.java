@@ -4,8 +4,12 @@ import java.util.regex.Pattern;
 import tallygate.callback.Sentence;
 
 /**
- * A form that a route or step has responded with.
+ * One <em>form</em> of 2xx response that a route or saga step has given, with the verdict whether it means success. A
+ * form is the body's shape without the values that vary: <code>{"code":0,"msg":"order 17 paid"}</code> has the form
+ * {@code JSON code=0}. The first form normally counts as the success, and later ones are doubted until an operator
+ * decides.
  *
+ * @param responder the route or step
  * @param number from 1, in the order in which the responder's forms were seen
  * @param isFirst it was the responder's first form, and no operator has called it a success
  * @param source of its discrepancy: the account of its first delivery, or the saga's type
@@ -33,7 +37,7 @@ public record StoredForm(
         FAILURE
     }
 
-    /** Of its discrepancy. Version 0.11.0 used the responder's name alone. */
+    /** The reference of the form's discrepancy. Version 0.11.0 used the responder's name alone. */
     public String reference() {
         return responder.name() + "#" + number;
     }

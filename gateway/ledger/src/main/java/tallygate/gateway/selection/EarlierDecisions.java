@@ -9,8 +9,13 @@ import tallygate.gateway.payment.Payment;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * Reads a payment's stored decisions in the light of the present configuration.
+ * Translates the stored decisions about which routes have a payment to the present configuration, so that its later
+ * events follow it. Decisions are stored by route name, and only for routes with a {@code select} condition. Example:
+ * the main route {@code shop} took a payment and is renamed to {@code eu}. {@link #complete} gives its decision to
+ * {@code eu}, which so gets the refund. A route that got the payment before it had a condition counts as having
+ * selected it.
  *
+ * @param main the present name of the endpoint's main route
  * @param formerMains the names that the main route had for this payment and no longer has
  * @param served the routes that got one of the payment's entries before they had {@code select}
  */

@@ -6,7 +6,11 @@ import tallygate.callback.Delivery;
 import tallygate.callback.handler.SelectExpression;
 import tallygate.callback.handler.SelectExpression.Result;
 
-/** What one route's expression gives for each stored event of a payment. */
+/**
+ * The results of one route's {@code select} condition for each stored event of a payment, from which
+ * {@link SelectionRules} decides whether the route gets the payment. A result is true, false, or unknown if the event
+ * lacks a field that the condition reads.
+ */
 record Evidence(List<Answer> answers) {
     /** @param isFollowOn a refund, dispute or reversal, which does not decide against its payment */
     record Event(Delivery delivery, boolean isFollowOn) {}
@@ -41,6 +45,7 @@ record Evidence(List<Answer> answers) {
         }
     }
 
+    /** Only the answers for the payment's own events, without its refunds, disputes and reversals. */
     Evidence ofPayment() {
         return new Evidence(
                 answers.stream().filter(answer -> !answer.isFollowOn()).toList());

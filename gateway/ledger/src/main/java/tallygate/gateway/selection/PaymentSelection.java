@@ -31,8 +31,10 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.work.LeasedHandler;
 
 /**
- * Applies {@code select} just before a task is delivered, so that intake and booking do not depend on it. It decides
- * for all routes of the endpoint at once, and reports money that none of them gets.
+ * Applies a route's {@code select} condition just before a task is delivered, so that intake and booking do not depend
+ * on it. It decides for the whole payment and all routes of the endpoint at once, by {@link SelectionRules}, and stores
+ * the decisions. The task is then delivered, parked until a later event brings the fields that the condition reads, or
+ * ended as ignored. Money that no route gets opens a {@code not-selected} discrepancy.
  */
 public final class PaymentSelection {
     private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
@@ -73,7 +75,10 @@ public final class PaymentSelection {
         }
     }
 
-    /** Booking cancels such a webhook, and asks an operator to correct the shop, only once the route has selected it. */
+    /**
+     * True if the task would forward a webhook whose payment an operator has moved to another order. It goes back to
+     * booking, which cancels it and asks an operator to correct the shop, but only once the route has selected it.
+     */
     private boolean isMovedWebhook(LeasedTask task, Payment payment) {
         return payment.isDecided()
                 && task.payment().route().forwardsOriginal()

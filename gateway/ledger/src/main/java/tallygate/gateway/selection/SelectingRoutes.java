@@ -17,12 +17,15 @@ import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskId;
 
 /**
- * The routes of one endpoint that have {@code select}.
+ * The configuration that decides which of one endpoint's routes get a payment. A route with a {@code select} condition
+ * gets only the payments that match it.
  *
+ * @param byRoute the conditions, by route name; only routes that have one
  * @param main the endpoint's main route
  * @param fed all routes of the endpoint, with or without {@code select}
  */
 public record SelectingRoutes(Map<String, Selector> byRoute, String main, Set<String> fed) {
+    /** @param waitMax how long a task may wait for an event with the fields that the condition reads */
     public record Selector(SelectExpression expression, Duration waitMax, boolean sendsOriginal) {}
 
     /** @param route is included while it is configured, even if the endpoint no longer feeds it */

@@ -20,10 +20,10 @@ import tallygate.gateway.task.store.LaneIds;
 import tallygate.gateway.task.store.SelectionUpdates;
 
 /**
- * Stores which routes have a payment. A payment is identified by its tasks, oldest first, including deleted ones. Every
- * method may throw {@link tallygate.gateway.runtime.StoreException}.
- *
- * <p>The row of its first task holds the decisions and serves as their lock.
+ * Stores, in {@code payment_selection}, whether each route with a {@code select} condition takes a payment, so that its
+ * later events go to the same routes. A payment is identified here by the list of its tasks, oldest first, including
+ * deleted ones. The row of its first task holds the decisions and serves as their lock. Every method may throw
+ * {@link tallygate.gateway.runtime.StoreException}.
  */
 public final class SelectionStore {
     private static final Pattern DECISION = Pattern.compile("([^,=]+)=([A-Z_]+)");
@@ -93,7 +93,7 @@ public final class SelectionStore {
         });
     }
 
-    /** Gives a leased webhook of an unchanged shop back to booking, unsent. Does nothing if the lease is lost. */
+    /** Gives a leased webhook for a plugin back to booking, unsent. Does nothing if the lease is lost. */
     public void bookAgain(Lease lease, String route) {
         database.transaction("book webhook again", session -> {
             if (SelectionUpdates.decline(session, lease)) {

@@ -18,7 +18,10 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.admin.AdminStore;
 
-/** Finds a task's payment and reads its events. */
+/**
+ * Finds a task's payment and reads its stored events, so that a route's {@code select} condition can be evaluated on
+ * all of them. A <em>follow-on</em> event is a refund, dispute or reversal, which does not decide against its payment.
+ */
 public final class StoredPayments {
     /** Bounds the reads for one decision. The earliest events count. */
     private static final int EVENTS_MAX = 50;

@@ -37,7 +37,15 @@ import tallygate.gateway.task.intake.IntakeStore;
 import tallygate.gateway.task.routing.EventRouting;
 import tallygate.gateway.text.FormerErrors;
 
-/** Tells whether a task's entry cannot reach a receiver, and lets it go if the present configuration allows that. */
+/**
+ * Tells whether a task's money is <em>stuck</em>, unable to reach a receiver, and sends it on once the configuration
+ * allows that. {@link StuckEntriesJob} reports the four causes: no route selects the entry ({@code not-routed}), it has
+ * no order number ({@code no-order}), a copy is held ({@code copy-held}), or a recovered refund was booked but could
+ * not be forwarded to a plugin ({@code webhook-missing}).
+ *
+ * <p>A <em>copy</em> is an event that was recovered from the provider's API or statement in place of its webhook. An
+ * operator <em>accepts</em> stuck entries by resolving their discrepancy.
+ */
 public final class StuckEntries {
     private static final String NOT_ROUTED = DiscrepancyKind.NOT_ROUTED.code();
     private static final String NO_ORDER = DiscrepancyKind.NO_ORDER.code();
@@ -106,6 +114,7 @@ public final class StuckEntries {
         return payments.task(id);
     }
 
+    /** The cause for which the task's money is stuck; empty if it is not. */
     Optional<Stuck> stuck(TaskRow task) {
         Optional<Endpoint> endpoint = endpoints.apply(task.endpoint());
         if (endpoint.isEmpty() || task.payment().ledger().effect().isEmpty()) {
@@ -153,7 +162,10 @@ public final class StuckEntries {
         return Optional.of(new Stuck(task, payment, effect, entry.amount(), endpoint.get(), finding));
     }
 
-    /** The gap check reports what it cannot forward itself. */
+    /**
+     * True for a recovered refund whose webhook a plugin needs and has not had. Refunds from the provider's event list
+     * are left out, because the check of that list reports what it cannot forward itself.
+     */
     private boolean isRefundThatShopLacks(TaskRow task, Payment payment, EffectKey effect, Endpoint endpoint) {
         return effect.is(EffectKind.REFUNDED)
                 && task.payment().event().isRecovered()
@@ -178,7 +190,7 @@ public final class StuckEntries {
                 && OptionalNotices.includeRefundsUnlessRequested(stuck.task().provider());
     }
 
-    /** It goes on by itself when its webhook comes. */
+    /** Present if the task is a copy that is held for being one. Its money goes on by itself when its webhook comes. */
     private Optional<Stuck> heldCopy(TaskRow task, EffectKey effect, Endpoint endpoint) {
         // One that is booked already is held for a revoked key, not for being a copy.
         if (!task.isHeld()

@@ -26,10 +26,13 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * Reports the entries that cannot reach a receiver, with one discrepancy per cause, and delivers what an open one
- * covers once the configuration allows it. Deliveries with a stale signature are reported in the same way. Resolving
- * the discrepancy accepts its entries, which stay where they are. {@link StuckEntries.Stuck#isAcceptedWith} says which
- * later ones it accepts too.
+ * Reports ledger entries that cannot reach a receiver, for example because no route selects them or they name no order.
+ * Entries with the same cause share one discrepancy. Each run examines the new tasks, and rechecks some reported
+ * entries to deliver those that a changed configuration now allows. Deliveries that a plugin accepted with an outdated
+ * signature are reported in the same way.
+ *
+ * <p>An operator who resolves the discrepancy <em>accepts</em> its entries, which then stay undelivered.
+ * {@link StuckEntries.Stuck#isAcceptedWith} says which later entries are accepted too, and so are not reported.
  */
 public final class StuckEntriesJob {
     public static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -192,6 +195,7 @@ public final class StuckEntriesJob {
         }
     }
 
+    /** Updates the discrepancy with the count and sums of its remaining entries, or resolves it if none is left. */
     private void refresh(long report, DiscrepancyFinding cause) {
         List<Total> totals = store.totals(report);
         if (totals.isEmpty()) {

@@ -15,8 +15,9 @@ public final class DiscrepancySql {
     public static final String COLUMNS = SELECT + "  FROM discrepancy\n";
 
     /**
-     * Pairs of an order and a discrepancy that concerns it: by name, through one of its tasks, or as one of the many that
-     * a grouped report counts. Takes a list of placeholders, which it repeats {@link #ORDER_LISTS} times.
+     * Selects pairs of an order and a discrepancy that concerns it. A discrepancy concerns an order if it names the
+     * order or one of its tasks, or if it groups many cases and one of them is the order's: a stuck entry, a ledger gap
+     * or a doubted response. Takes a list of placeholders, which it repeats {@link #ORDER_LISTS} times.
      */
     private static final String CONCERNED = """
         SELECT biz_id AS order_id, id AS found_id FROM discrepancy FORCE INDEX (k_order) WHERE biz_id IN (%1$s)
@@ -129,7 +130,10 @@ public final class DiscrepancySql {
          ORDER BY source, kind
         """;
 
-    /** A discrepancy stays open for a moment after its inquiry has succeeded. */
+    /**
+     * Counts the open discrepancies about thin events, which only name their object, whose task to fetch the full event
+     * has not failed. A discrepancy stays open for a moment after that task has succeeded.
+     */
     static final String UNFETCHED_EVENTS = """
         SELECT COUNT(*)
           FROM discrepancy d

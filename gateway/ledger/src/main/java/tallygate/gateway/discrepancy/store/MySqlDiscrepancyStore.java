@@ -38,14 +38,22 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.store.ProbeScheduler;
 import tallygate.gateway.text.SentenceJson;
 
-/** Stores discrepancies. Each transition commits together with its audit entry. */
+/**
+ * Stores discrepancies. Each transition commits together with its audit entry.
+ *
+ * <p>A finding that recurs reopens a discrepancy that the gateway resolved, but not one that an operator resolved. By
+ * resolving a discrepancy about a missing movement, an operator makes an <em>acceptance</em>: a statement that the shop
+ * has that money. It is stored as a hand booking, so that a late webhook is not delivered on top.
+ */
 public final class MySqlDiscrepancyStore implements DiscrepancyStore {
     private static final int SENTENCE_BYTES_MAX = 65_535;
 
     public static final DiscrepancyWriter WRITER =
             new DiscrepancyWriter(MySqlDiscrepancyStore::open, MySqlDiscrepancyStore::explain);
 
-    /** An operator who ends one of these has probably corrected the order in the shop. */
+    /**
+     * An operator who acts on one of these has probably corrected the shop, so the order's balance is probed at once.
+     */
     private static final Set<String> OF_SHOP_BALANCE = Set.of(
             DiscrepancyKind.SHOP_DIFFERS.code(),
             DiscrepancyKind.EFFECT_MISSING.code(),
@@ -158,6 +166,7 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
             }
             return moved(session, locked, seenVersion, move, actor);
         });
+        // A booking that ran at the same time could not see the acceptance, so compare it again after the commit.
         if (moved instanceof Moved.Made(DiscrepancyRow after) && after.isAccepted()) {
             AdjustmentPlanner.acceptance(after)
                     .ifPresent(accepted -> transactor.transaction("compare acceptance", session -> {

@@ -23,10 +23,15 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * Compares what one route that takes entries was told with the payment's entries, by key and without I/O. It reads the
- * tasks themselves. The payment's carriers count only for expired tasks, and for what was left to an operator.
+ * Checks that one route has a task for each ledger entry that it is owed, and that each task delivers its entry's
+ * amount and order. It returns a sentence for each difference, and does no I/O. Routes that forward original webhooks
+ * are not checked here.
+ *
+ * <p>It reads the tasks themselves. The payment's list of carriers counts only for tasks that retention has deleted,
+ * and for entries that an operator was asked to book by hand.
  */
 final class DeliveryCheck {
+    /** Whether the route's receiver has an entry, or is going to get it. */
     private enum Told {
         /** The entry is delivered, unfinished, or booked by hand. */
         YES,
@@ -86,7 +91,10 @@ final class DeliveryCheck {
         }
     }
 
-    /** An upgrade delivers nothing by itself. */
+    /**
+     * True if the receiver may have the reversed entry. A payment with only the finished events of an earlier version
+     * is owed nothing, because an upgrade delivers nothing by itself.
+     */
     private boolean isReversalOwed(Entry reversal) {
         return told(EffectKey.parse(reversal.reverses())) != Told.NO
                 && payment.facts().stream().anyMatch(fact -> !fact.source().isHistory());

@@ -24,8 +24,11 @@ import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * Chooses the entries of a damaged payment that no log has. Its record and its rows each offer a version of an entry,
- * and its tasks decide between them.
+ * Chooses the entries of a damaged payment for {@link PaymentRebuilder}, where no log has them. An entry is stored in
+ * up to three places: the payment's <em>record</em> in table {@code payment}, a <em>row</em> of {@code ledger_entry},
+ * and the task that carries it. Record and row each offer a version, and the tasks decide between them. Example: the
+ * record says 50.00, the row 5.00 and the carrier 50.00, so the record's version is taken. If the evidence does not
+ * decide, a {@code Refusal} ends the rebuild.
  */
 final class EntryEvidence {
     /** An event that names no time is dated by its node's clock in memory, and by the database's in its row. */
@@ -36,6 +39,7 @@ final class EntryEvidence {
     private final List<PaymentTask> tasks;
     private final long expiredThrough;
 
+    /** @param expiredThrough retention has deleted no task with a higher id */
     EntryEvidence(Payment record, List<StoredEntry> rows, List<PaymentTask> tasks, long expiredThrough) {
         this.record = record;
         this.rows = rows;
@@ -82,6 +86,7 @@ final class EntryEvidence {
         return true;
     }
 
+    /** Of the versions that all carriers confirm, takes the one that agrees best with the events' tasks. */
     private Entry choose(EffectKey key, Balance balance) throws Refusal {
         List<Entry> recorded = record.entries().stream()
                 .filter(entry -> entry.key().equals(key))
@@ -175,6 +180,7 @@ final class EntryEvidence {
                 row.isUnverified());
     }
 
+    /** The entry as its carrier told it to the receiver. */
     private static Entry told(EffectKey key, PaymentTask carrier, Balance balance) {
         Optional<Position> position = balance.positions().stream()
                 .filter(found -> found.effect().equals(key))

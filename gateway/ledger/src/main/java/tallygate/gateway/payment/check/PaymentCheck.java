@@ -29,9 +29,10 @@ import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * Verifies one payment, without I/O: its facts add up to its entries, its rows repeat those entries, and each route's
- * deliveries add up to the entries that it selects. It lists every task that was booked for it, and only
- * retention has removed any.
+ * Verifies one stored payment without I/O, and returns a sentence for each difference. The payment's facts must add up
+ * to its entries, its rows of {@code ledger_entry} must repeat those entries, and each route's deliveries must match
+ * the entries that the route selects. The payment must list every task that was booked for it, and a listed task may be
+ * missing only if retention has deleted it.
  */
 public final class PaymentCheck {
     /**
@@ -128,7 +129,7 @@ public final class PaymentCheck {
         return List.copyOf(lost);
     }
 
-    /** The differences that booking the payment does not end. */
+    /** Leaves out the entries that are merely missing, since booking the payment again adds those. */
     public static List<Sentence> withoutDueEntries(List<Sentence> differences) {
         return differences.stream()
                 .filter(found -> !found.key().equals(ENTRY_DUE))

@@ -33,11 +33,12 @@ import tallygate.gateway.task.TaskState;
 
 /**
  * Puts a damaged payment together again, without I/O. It copies all that the payment's log has, and adds the stored
- * events that the log lacks; an ordinary payment has only those. It infers no decision, and the result calls for no
- * delivery that was made already.
+ * events that the log lacks; an ordinary payment has no log, and only those events. It never guesses a decision such as
+ * a void or a move, and throws {@link Refusal} if one is not logged. The result calls for no delivery that was made
+ * already.
  *
- * <p>For an event outside the log, its task decides. The record and the rows of {@code ledger_entry} count where they
- * agree with the tasks, or where those have expired.
+ * <p>For an event outside the log, its task decides. The payment's <em>record</em> in table {@code payment} and the
+ * rows of {@code ledger_entry} count where they agree with the tasks, or where retention has deleted those.
  */
 public final class PaymentRebuilder {
     /** The evidence disagrees, or does not suffice. */
@@ -53,7 +54,7 @@ public final class PaymentRebuilder {
     private final List<PaymentTask> booked;
     private final Payment record;
 
-    /** Those that the log lacks. */
+    /** The rows of {@code ledger_entry} that the log lacks. */
     private final List<StoredEntry> rows;
 
     private final List<PaymentTask> tasks;
@@ -102,8 +103,9 @@ public final class PaymentRebuilder {
     }
 
     /**
-     * A decision that awaits booking has had no effect yet, and is booked after the rebuild. Only a log shows that of a
-     * void or a move, since their marks stay on the task.
+     * True if the task shows a decision, which forbids a rebuild without its log record. A decision that awaits booking
+     * has had no effect yet, and is booked after the rebuild. For a void or a move, only a log shows that it still
+     * awaits booking, since their marks stay on the task.
      */
     private boolean showsDecision(PaymentTask task) {
         boolean isBooked = task.progress().trigger() == PaymentTask.Trigger.NONE;
@@ -163,7 +165,7 @@ public final class PaymentRebuilder {
         return List.copyOf(listed.values());
     }
 
-    /** Matters for an event that has no entry yet. */
+    /** True if the record has another amount or order for the event. That matters for an event without an entry. */
     private boolean isRecordedOtherwise(Fact fact) {
         return record.facts().stream()
                 .filter(recorded -> recorded.eventId().equals(fact.eventId())

@@ -22,17 +22,19 @@ import tallygate.gateway.payment.plan.ShopReport;
 import tallygate.gateway.task.TaskId;
 
 /**
- * Compares a stored payment with what its unchanged shops were sent, without I/O. Booking does the same, so this finds
- * what earlier releases have missed, and a webhook that has arrived after its movement was reported.
+ * The part of the ledger's check that compares a stored payment with the webhooks that were forwarded to plugins,
+ * without I/O. Booking makes the same comparison, so this finds only what earlier releases have missed, and a webhook
+ * that has arrived after its movement was reported. The caller stores the payment and opens the discrepancies.
  *
  * @param payment as it is to be stored: with the decisions about its tasks, and the baselines of the reports
+ * @param reports the new {@code correction-undelivered} discrepancies, at most one for each route
  * @param adjustments the discrepancies that its adjustments must have, open or resolved
  * @param outdated the unfinished webhooks that contradict a decision, for booking to cancel
  */
 public record ShopCheck(
         Payment payment, List<ShopReport> reports, List<DiscrepancyFinding> adjustments, List<TaskId> outdated) {
     /**
-     * Finds nothing while a booking is due.
+     * Empty if nothing was ever decided about the payment, or while one of its tasks is due for booking.
      *
      * @param stored may include the tasks of other payments
      * @param bookings may include those of other payments
@@ -109,7 +111,7 @@ public record ShopCheck(
         return stored.logLength() == 0 || !LogRecord.areSame(stored, payment);
     }
 
-    /** False if there is nothing to store, cancel or name. */
+    /** True if there is something to store, cancel or report, so that the check must be repeated under the lock. */
     public boolean needsLock(Payment stored) {
         return changes(stored) || !adjustments.isEmpty() || !outdated.isEmpty() || !missed().isEmpty();
     }

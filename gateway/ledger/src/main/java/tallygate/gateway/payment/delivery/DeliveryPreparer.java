@@ -26,8 +26,12 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.admin.AdminStore;
 
 /**
- * Completes a task just before it is delivered: an amount or order that only the provider knows, and a payload that is
- * stored elsewhere.
+ * Completes a task just before it is delivered. It asks the provider's API for an amount or order number that the event
+ * lacks, books the answer, and loads a payload that is stored elsewhere. While the API fails, the task is parked until
+ * a deadline, and then goes out incomplete.
+ *
+ * <p>A route with {@code format: original} needs no query. But a provider's request with several events, a
+ * <em>batch</em>, must be forwarded only once, so one of its tasks is chosen as the sender.
  */
 public final class DeliveryPreparer {
     private static final Logger log = LoggerFactory.getLogger(DeliveryPreparer.class);
@@ -218,9 +222,10 @@ public final class DeliveryPreparer {
     }
 
     /**
-     * A signed request cannot lose an event, and holding it back would keep the other events from the shop. So the events
-     * that an operator has ended are reported. Call this also after the attempt, during which one may have been ended and
-     * the shop corrected.
+     * Opens a discrepancy for each event of the sender's batch that an operator has voided, moved or resolved. The shop
+     * gets that event anyway: it cannot be cut out of a signed request, and holding the request back would keep the
+     * other events from the shop. Call this also after the attempt, during which an event may have been ended and the
+     * shop corrected.
      */
     public void reportEndsOfBatch(LeasedTask sender) {
         if (!sender.payment().batchId().isEmpty()) {

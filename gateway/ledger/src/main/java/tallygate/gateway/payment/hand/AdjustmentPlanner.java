@@ -28,7 +28,12 @@ import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.task.TaskId;
 
-/** Fits a new hand booking to the stored payments, without I/O. */
+/**
+ * Checks an operator's new hand booking against the stored payments, without I/O, so that it does not repeat money that
+ * the ledger has. {@link #obstacle} refuses a clear duplicate. {@link #adjust} holds an adjustment that may be one, and
+ * asks the operator. {@link #accept} opens a discrepancy instead, because an acceptance has no delivery to hold.
+ * Example: an adjustment of 7.00 on an order that has a recent refund of 7.00 waits for an answer.
+ */
 public final class AdjustmentPlanner {
     private final Collection<Payment> named;
     private final Set<Payment> near = new LinkedHashSet<>();
@@ -99,7 +104,11 @@ public final class AdjustmentPlanner {
                 .min(Comparator.comparing(effect -> !effect.equals(typed.effect())));
     }
 
-    /** Why the adjustment is refused. */
+    /**
+     * Why the adjustment is refused; empty if it may be entered.
+     *
+     * @param restores it brings back a voided movement; see {@link #restored}
+     */
     public Optional<String> obstacle(HandBooking booking, boolean restores, Collection<HandBooking> earlier) {
         EffectKey effect = booking.effect();
         boolean isTaken = earlier.stream()
@@ -160,14 +169,21 @@ public final class AdjustmentPlanner {
         return actions;
     }
 
-    /** There is no request of the provider that {@code format: original} could forward. */
+    /**
+     * Whether the adjustment is sent on the task's route. It is not if the route ignores it, the shop has it already,
+     * or the route has {@code format: original}, for which there is no request of the provider to forward.
+     */
     public static boolean isDelivered(HandBooking booking, PaymentTask task) {
         return !task.info().route().isIgnored()
                 && !booking.isInShop()
                 && !task.info().route().forwardsOriginal();
     }
 
-    /** The webhook may have come since the statement was reconciled, also as another stage or in a running total. */
+    /**
+     * Opens a discrepancy for each booked movement that may be the accepted money, and withdraws the acceptance if one
+     * has its reference. The webhook may have come since the statement was reconciled, also as another stage or in a
+     * running total.
+     */
     public HandActions accept(HandBooking booking) {
         var actions = new HandActions();
         var answers = new HandAnswers(HandAnswers.Stored.NONE, actions);

@@ -19,7 +19,11 @@ import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 
-/** What {@link HandPlanner} has decided. It is stored, and then the payments are booked, in one transaction. */
+/**
+ * Collects the changes that follow from comparing a provider's movements with operators' hand bookings: tasks to hold
+ * or end, hand bookings to save, and questions to ask or close. {@link HandPlanner} and {@link AdjustmentPlanner} fill
+ * it without I/O. The caller stores it, and then books the payments, in one transaction.
+ */
 public final class HandActions {
     /** What happens to a task's delivery. */
     public enum Step {
@@ -32,6 +36,7 @@ public final class HandActions {
         REJECT
     }
 
+    /** @param info the payment data to store on the task */
     public record TaskAction(PaymentTask task, Step step, PaymentInfo info) {}
 
     /** Ends the discrepancy of a question. One that has no answer is forgotten. */
@@ -87,7 +92,9 @@ public final class HandActions {
         return List.copyOf(tasks.values());
     }
 
-    /** For {@link BookingPlanner}. Their tasks say the same, unless they have expired. */
+    /**
+     * The changed facts of adjustments, for {@link BookingPlanner}. Their tasks say the same, unless they have expired.
+     */
     public List<Fact> adjustments() {
         return List.copyOf(adjustments.values());
     }

@@ -17,8 +17,9 @@ import tallygate.gateway.payment.HandQuestion.Outcome;
 import tallygate.gateway.payment.PaymentTask;
 
 /**
- * The questions of one booking: takes in the answers that operators have given, asks new ones, and closes those that
- * are outdated.
+ * Keeps, during one booking transaction, the questions to operators whether a provider's movement and a hand booking
+ * are the same money. It reads the answers that were given, asks new questions, and closes outdated ones. Each question
+ * is a {@code booked-by-hand} discrepancy, normally with a held task. All changes go into {@link HandActions}.
  */
 public final class HandAnswers {
     /**
@@ -31,7 +32,11 @@ public final class HandAnswers {
         public static final Stored NONE = new Stored(List.of(), Set.of(), List.of(), List.of());
     }
 
-    /** @param reference the effect that waits. The order and amount are the hand booking's */
+    /**
+     * A question that version 0.5.0 asked, of which only its discrepancy was stored.
+     *
+     * @param reference the effect that waits. The order and amount are the hand booking's
+     */
     public record Inherited(String account, String reference, long task, String order, long minor) {}
 
     private static final Sentence OUTDATED = Sentence.of("outcome.note.question-gone");
@@ -117,7 +122,8 @@ public final class HandAnswers {
     }
 
     /**
-     * "Same money" lapses if an order or amount changes before it is applied, since it would then do something else.
+     * The answer about the pair; {@code NONE} if there is none. "Same money" lapses if an order or amount changes
+     * before it is applied, since it would then do something else.
      */
     Answer to(HandPair pair) {
         return questions.values().stream()

@@ -13,7 +13,12 @@ import tallygate.gateway.payment.Correction;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
 
-/** A hand booking while {@link HandPlanner} decides about it. It keeps an adjustment's row, fact and tasks in step. */
+/**
+ * The working copy of an operator's hand booking while {@link HandPlanner} decides about it. An adjustment is stored
+ * three times: as a row of {@code hand_booking}, as a fact of its payment, and in its tasks. The methods here change
+ * them together, by adding to {@link HandActions}. If money that the operator booked in the shop is voided or moved,
+ * they open a discrepancy that asks for a check of the receivers.
+ */
 final class HandDraft {
     private final HandActions actions;
     private final HandBooking stored;
@@ -65,8 +70,8 @@ final class HandDraft {
     }
 
     /**
-     * An adjustment of an earlier version keeps its entry. If the provider's events already share that, they have
-     * confirmed it.
+     * Converts an earlier version's adjustment, which was part of the provider's running totals, into one that counts
+     * by itself. It keeps its entry. If the provider's events already share that entry, they have confirmed it.
      */
     private void separate(Fact fact) {
         Payment before = payment.orElseThrow().before();
@@ -128,6 +133,7 @@ final class HandDraft {
         return payment.filter(PlannedPayment::isCorrecting).isPresent();
     }
 
+    /** True if the adjustment is neither entered nor sent yet, so that it can still be held for a question. */
     boolean canWait() {
         return !isEntered() && !tasks().isEmpty() && tasks().stream().allMatch(PlannedPayment::isUnsent);
     }
@@ -159,12 +165,13 @@ final class HandDraft {
         }
     }
 
+    /** The provider has reported exactly this money, so it counts once and is compared no further. */
     void confirm() {
         release();
         save(booking.with(State.CONFIRMED));
     }
 
-    /** The receivers that may have had the adjustment get its reversal. */
+    /** Voids the adjustment. The receivers that may have had it get its reversal. */
     void takeBack() {
         for (PaymentTask task : tasks()) {
             if (task.awaitsAnswer()) {

@@ -13,7 +13,12 @@ import tallygate.gateway.payment.HandQuestion.Side;
 import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.text.SentenceJson;
 
-/** The wording of the discrepancies about hand bookings. */
+/**
+ * Words the discrepancies about operators' hand bookings. There are two: {@code booked-by-hand} asks whether a
+ * provider's movement is the same money as a hand booking, and says what each answer would do.
+ * {@code correction-undelivered} asks a person to check the receivers, because the ledger no longer agrees with what
+ * was booked there by hand.
+ */
 public final class HandFindings {
     private HandFindings() {}
 

@@ -26,8 +26,13 @@ import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.task.PaymentInfo;
 
 /**
- * Keeps a booking from delivering what a person has booked by hand, without I/O. Of a {@link HandPair}, whichever came
- * second waits for an answer. {@link HandSettlement} says what "same money" does.
+ * Keeps booking from delivering money that an operator has already booked by hand, without I/O. It pairs the provider's
+ * movements with the hand bookings that may be the same money. Of each {@link HandPair}, whichever came second is held
+ * until an operator answers. {@link HandSettlement} says what "same money" does.
+ *
+ * <p>Example: an operator enters a refund of 7.00, and a webhook for 7.00 comes later under another reference. Its
+ * tasks are held. After the answer "same money" nothing is delivered, and after "another movement" both count. If it is
+ * too late to hold a delivery, a discrepancy only warns.
  */
 public final class HandPlanner {
     private final HandActions actions = new HandActions();
@@ -52,7 +57,7 @@ public final class HandPlanner {
         drafts.forEach(HandDraft::followOrder);
     }
 
-    /** The adjustments whose neighbours {@link #plan} needs. */
+    /** The new, waiting or moved adjustments. The caller reads the stored payments near each, for {@link #plan}. */
     public List<HandBooking> uncompared() {
         return drafts.stream()
                 .filter(HandDraft::isUncompared)
@@ -110,8 +115,11 @@ public final class HandPlanner {
     }
 
     /**
-     * Movements whose amounts depend on each other wait together, for one question at a time. Returns those that wait.
+     * Compares a series: movements whose amounts depend on each other, such as running totals. If no question is open,
+     * it applies the answers. Otherwise the series waits together, for one question at a time. Returns the movements
+     * that wait.
      *
+     * @param old the movements that the payment had before this booking
      * @param awaitsOrder their answers are stored, but applied only with the one about their payment
      */
     private List<Movement> compareSeries(
@@ -172,7 +180,7 @@ public final class HandPlanner {
                 : isEntered && draft.isUncompared() && pair.isLikely();
     }
 
-    /** The rest of a running total can still be another hand booking. */
+    /** True if a confirmed hand booking explains the whole movement. The rest of a running total can be another one. */
     private static boolean isConfirmed(Movement movement, List<HandBooking> bookings) {
         return bookings.stream()
                 .anyMatch(booking -> booking.state() == HandBooking.State.CONFIRMED

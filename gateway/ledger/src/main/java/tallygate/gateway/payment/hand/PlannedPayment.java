@@ -21,7 +21,15 @@ import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.task.TaskStatus;
 
-/** A booking of one payment that is planned but not written. */
+/**
+ * The result of booking one payment, planned but not yet written. Its methods tell {@link HandPlanner} which hand
+ * bookings may be the same money as the payment's movements, and whether those can still be held back from the
+ * receivers.
+ *
+ * @param before the payment as it is stored
+ * @param after the payment as this booking would store it
+ * @param tasks the payment's tasks that this booking has read
+ */
 public record PlannedPayment(Payment before, Payment after, List<PaymentTask> tasks) {
     /** The hand bookings that were entered on the payment, or that one of its movements may be. */
     public List<HandBooking> concerned(Collection<HandBooking> near) {
@@ -128,7 +136,7 @@ public record PlannedPayment(Payment before, Payment after, List<PaymentTask> ta
                 .toList();
     }
 
-    /** Those of them that no receiver can have had, and that are held for no other reason. */
+    /** The movement's tasks that no receiver can have had, and that are held for nothing but a hand booking. */
     List<PaymentTask> unsentTasksOf(Movement movement) {
         return tasksOf(movement).stream().filter(PlannedPayment::isUnsent).toList();
     }

@@ -47,7 +47,13 @@ import tallygate.gateway.task.Suspicion;
 import tallygate.gateway.task.TaskId;
 
 /**
- * Books tasks into one payment, without I/O: updates its facts, enters the balance and plans each route's deliveries.
+ * Books tasks into one payment, without I/O. The constructor adds the tasks' facts, applies operators' decisions and
+ * works out the new entries. {@link #plan} then has {@link RoutePlanner} choose each route's deliveries, and collects
+ * the discrepancies. The package-private methods serve the planners of the routes.
+ *
+ * <p>An event is <em>admitted</em> if it counts, being neither held nor voided. A <em>standing</em> entry is one that
+ * has not been reversed. A <em>gap</em> is money that an event mentions and no entry explains. A <em>scope</em>
+ * identifies a route within the payment, and <em>history</em> is what versions without the ledger have finished.
  */
 public final class BookingPlanner {
     /** Bounds the size of a stored payment and the time that it takes to book. */
@@ -217,7 +223,8 @@ public final class BookingPlanner {
     }
 
     /**
-     * False if the tasks only add to the payment, which is the usual case, so that its stored tasks need not be read.
+     * True if the caller must read all the payment's tasks and plan again, because the booking may change earlier ones.
+     * False in the usual case, in which the given tasks only add to the payment.
      */
     public boolean needsAllTasks() {
         if (members.size() == tasks.size()) {
@@ -241,7 +248,10 @@ public final class BookingPlanner {
                         .anyMatch(entry -> before.facts().stream().anyMatch(old -> old.reports(entry.effect())));
     }
 
-    /** A copy that is held only on an additional route has its entry already, so its webhook adds none. */
+    /**
+     * True if the task is a webhook whose movement was recovered earlier from a statement or query. If that recovered
+     * event is held only on an additional route, it has its entry already, so its webhook adds none.
+     */
     private boolean mayReplaceHeldCopy(PaymentTask task) {
         return task.info().route().forwardsOriginal()
                 && task.info().route().isOnAdditionalRoute()

@@ -33,7 +33,13 @@ import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * A payment's facts, brought up to date with its tasks. An event counts once, however many routes have a task for it.
+ * A payment's facts during a booking, one for each event, however many routes have a task for it. This class decides
+ * whether each event counts. {@link #update} adds a task's event as admitted, held, or voided if an operator rejected
+ * it. {@link #correct} then applies operators' voids, undos and choices of an order.
+ *
+ * <p>A rejection concerns one event and its unsent repetitions, but a void concerns the whole movement. Example: two
+ * events report one payment of 50.00. Voiding either voids both, and any later event about that money. Each of the
+ * others names the voided one as its {@code carrierEvent}, so that one undo restores all.
  */
 public final class FactSet {
     private final Map<String, Fact> facts = new LinkedHashMap<>();
@@ -236,9 +242,9 @@ public final class FactSet {
     }
 
     /**
-     * Widens a new rejection to the whole movement if only finished suspects still report that. Example: of three
-     * forged events about one payment, two had been delivered. Nobody would be asked about them, and they would keep
-     * the payment in the ledger.
+     * Widens a new rejection to the whole movement if only finished suspects still report that. A suspect is a task
+     * that arrived under a revoked key. Example: of three forged events about one payment, two had been delivered.
+     * Nobody would be asked about them, and they would keep the payment in the ledger.
      *
      * @param tasks all of the payment
      */

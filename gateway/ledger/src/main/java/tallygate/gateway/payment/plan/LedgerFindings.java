@@ -22,7 +22,11 @@ import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 
-/** The discrepancies that booking opens. */
+/**
+ * Builds the discrepancies that booking and the ledger's check open, each with its text, amounts and reference. The
+ * callers decide when. A discrepancy is identified by account, kind and reference, so the choice of the reference
+ * decides which cases share one, and whether a case that an operator has resolved is reported again.
+ */
 public final class LedgerFindings {
     /** All events of one endpoint and type share one discrepancy until it is resolved. */
     public static final String UNBOOKED = DiscrepancyKind.UNBOOKED_EVENT.code();
@@ -34,7 +38,10 @@ public final class LedgerFindings {
     public static final String BOOKED_BY_HAND = DiscrepancyKind.BOOKED_BY_HAND.code();
 
     public static final String FOUND_BY = "ledger";
-    /** Marks the discrepancies that the ledger resolves once their gaps have closed. */
+    /**
+     * Marks the discrepancies about gaps: money that an event mentions and no entry explains. The ledger resolves them
+     * once their gaps have closed.
+     */
     public static final String FOUND_BY_GAP = "announcement";
 
     private static final String UNKNOWN_TYPE_TEXT = "ledger.unknown-type";
@@ -224,7 +231,10 @@ public final class LedgerFindings {
         return undelivered(task, route, entries, Sentence.of("ledger.entry-stopped", route, steps(entries)));
     }
 
-    /** Each attempt has its own reference, because an operator may have compared the shop before the request arrived. */
+    /**
+     * Reports an ended event that the shop gets anyway, because another task forwards the request that contains it.
+     * Each attempt has its own reference, because an operator may have compared the shop before the request arrived.
+     */
     public static DiscrepancyFinding forwardedWithBatch(TaskRow ended, Lease sender) {
         return DiscrepancyFinding.of(
                         UNDELIVERED,

@@ -12,9 +12,12 @@ import tallygate.gateway.payment.TaskChange.Action;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * Plans for a route with {@code format: original}, whose plugin gets only the provider's own webhooks. It cancels those
- * that contradict an operator's decision, and reports what {@link ShopComparison} then finds. It does nothing on other
- * routes, or for a payment about which nothing was decided.
+ * Plans a booking for a route with {@code format: original}, whose plugin gets only the provider's own webhooks and so
+ * cannot be sent a correction. It cancels the webhooks that contradict an operator's decision, and reports what
+ * {@link ShopComparison} then finds. It does nothing on other routes, or for a payment about which nothing was decided.
+ *
+ * <p>Example: an operator moves a payment from order A to order B. Its webhook names A, so it is cancelled if it is
+ * still unsent. Either way, a discrepancy tells the operator what the shop should show.
  */
 final class PluginPlanner {
     private final BookingPlanner payment;
@@ -64,7 +67,10 @@ final class PluginPlanner {
                 && draft.info().route().forwardsOriginal();
     }
 
-    /** Call it once the carriers are chosen. */
+    /**
+     * Opens one report for the movements that the shop may show wrongly, and marks their entries as left to an
+     * operator. Call it once the carriers are chosen.
+     */
     void report() {
         if (!route.isPlugin() || !payment.hasNews()) {
             return;

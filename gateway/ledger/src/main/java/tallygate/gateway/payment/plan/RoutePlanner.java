@@ -11,8 +11,12 @@ import tallygate.gateway.payment.TaskChange.Action;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * Gives each of a payment's entries a carrier on one route: the task of an event that reports the entry, or else a new
- * one. {@link CorrectionPlanner} deals with reversals, and {@link TaskScheduler} with when each task runs.
+ * Gives each of a payment's entries a <em>carrier</em> on one route, the task that delivers it. That is the task of an
+ * event that reports the entry, or else a new one. Example: two events report one payment of 50.00. The first task
+ * takes the entry's key and delivers +50.00, and the second becomes its sibling.
+ *
+ * <p>{@link CorrectionPlanner} deals with reversals, and {@link TaskScheduler} with when each task runs. A
+ * <em>passive</em> route is sent no entries, because it ignores the events or forwards the provider's own webhooks.
  */
 final class RoutePlanner {
     private final BookingPlanner payment;
@@ -91,6 +95,9 @@ final class RoutePlanner {
                 });
     }
 
+    /**
+     * Prefers an event's own free task, then a new task. An entry that the route cannot take is left to an operator.
+     */
     private void chooseCarrier(Entry entry) {
         EffectKey effect = entry.effect();
         TaskDraft free = freeTask(effect);
@@ -110,6 +117,7 @@ final class RoutePlanner {
         }
     }
 
+    /** True if the route has an event that reports the effect, or has dealt with an earlier entry of it. */
     private boolean wants(EffectKey effect) {
         return payment.isReportedTo(route.scope, effect)
                 || payment.entriesOf(effect).stream().anyMatch(entry -> route.isDecided(entry.key()));
@@ -177,6 +185,7 @@ final class RoutePlanner {
         }
     }
 
+    /** The event went out before its amount was known, so a new task delivers the entry. */
     private void deliverAfterEvent(Entry entry, @Nullable TaskDraft sent) {
         if (route.isPassive || !payment.hasNews() || !payment.isStanding(entry)) {
             return;

@@ -15,12 +15,13 @@ import tallygate.gateway.task.TaskId;
 
 /** One route's part of a payment during a booking: its tasks, and which of them carries which entry. */
 final class RouteTasks {
+    /** Identifies the route within the payment; see {@link Payment#MAIN}. */
     final String scope;
     /** The route as it is configured now. */
     final BookingContext.Route settings;
 
     final boolean isRemoved;
-    /** Ignored events and forwarded originals tell no receiver about entries, so nothing is ever sent for one. */
+    /** True if the route is never sent an entry: it stands for ignored events, or forwards the provider's webhooks. */
     final boolean isPassive;
 
     final List<TaskDraft> drafts;

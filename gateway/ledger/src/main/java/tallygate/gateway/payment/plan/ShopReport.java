@@ -16,10 +16,15 @@ import tallygate.gateway.payment.ShopComparison;
 import tallygate.gateway.payment.ShopMovement;
 
 /**
- * Tells an operator what an unchanged shop should show of some movements. It replaces the earlier reports about them,
- * whose amounts may be outdated, and so repeats the other movements of those.
+ * A {@code correction-undelivered} discrepancy that tells an operator what a plugin's shop should show of some
+ * movements. A plugin gets only the provider's webhooks, so the operator must make corrections there by hand.
  *
- * @param replaced only their keys are set
+ * <p>A report replaces the earlier reports about its movements, whose amounts may be outdated, and so repeats their
+ * other movements. Example: report 1 says that a payment and its refund belong on order B. The refund is then voided.
+ * Report 2 states both the payment and the voided refund, and report 1 is closed.
+ *
+ * @param baselines the state that the operator is told of, from which the next comparison starts
+ * @param replaced the earlier reports, for the caller to close; only their keys are set
  */
 public record ShopReport(DiscrepancyFinding finding, List<Baseline> baselines, List<DiscrepancyFinding> replaced) {
     /**
@@ -45,8 +50,12 @@ public record ShopReport(DiscrepancyFinding finding, List<Baseline> baselines, L
     }
 
     /**
-     * The first report of a route has the reference that earlier releases gave it, so that it stays resolved. Booking
-     * cannot make a report about a webhook that arrives after an earlier one, so it has not missed that.
+     * A report that the ledger's check makes. A route's first report has the reference that earlier releases gave it,
+     * so that it stays resolved if an operator has resolved it.
+     *
+     * <p>The report is marked {@code wasMissed}, and the check lists it as a difference, if a movement has no baseline:
+     * booking should have reported that one. If all have baselines, the cause may be a webhook that reached the shop
+     * after the last report, which booking cannot see.
      */
     public static ShopReport ofCheck(
             Payment payment, ShopComparison comparison, List<ShopMovement> movements, PaymentTask task) {
@@ -64,7 +73,7 @@ public record ShopReport(DiscrepancyFinding finding, List<Baseline> baselines, L
                         .anyMatch(movement -> comparison.baselines(movement).isEmpty()));
     }
 
-    /** Each report adds a record to the log. */
+    /** Makes the reference unique by the length of the payment's log, to which each report adds a record. */
     private static String numbered(Payment payment, String key) {
         return key + " #" + (payment.logLength() + 1);
     }

@@ -16,7 +16,12 @@ import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
-/** A task while {@link RoutePlanner} decides what it delivers. */
+/**
+ * The working copy of one task during a booking. {@link RoutePlanner} and its helpers set the entry that it delivers,
+ * its order number and its {@code action}, and {@link #change} then gives the update to write. A task that holds an
+ * entry's key is that entry's carrier. It goes out <em>without its effect</em> if the event is delivered while the
+ * amount is unknown, so that the receiver books nothing.
+ */
 final class TaskDraft {
     /** Where the task's event stood in the payment before this booking. */
     enum Past {
@@ -36,7 +41,10 @@ final class TaskDraft {
     String route;
     Action action = Action.KEEP;
     Duration delay = Duration.ZERO;
-    /** Its part in the payment is to be decided: it is new, was released, or has lost its entry. */
+    /**
+     * True if booking must decide whether the task carries an entry and runs: it is new, released, or has lost its
+     * entry.
+     */
     boolean isUndecided;
 
     private final Past past;
@@ -131,7 +139,8 @@ final class TaskDraft {
     }
 
     /**
-     * A task that went out without its effect stays under its event's key, or a retry would use up that of the entry.
+     * Ends the task's role as carrier. A task that went out without its effect keeps its event's idempotency key, or a
+     * retry would use up that of the entry.
      */
     void releaseKey() {
         effectKey = "";
@@ -241,6 +250,7 @@ final class TaskDraft {
                 && (isUntouched() || isFinished || !isUndecided);
     }
 
+    /** The payment data to store. If the idempotency key of a sent task changes, the first key is recorded too. */
     private PaymentInfo bookedInfo() {
         PaymentInfo booked = info;
         if (info.booking().isFromEarlierVersion()) {

@@ -12,8 +12,9 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * Once a route's carriers are chosen, gives each task its order and decides whether it runs, waits or ends as a
- * sibling.
+ * The last step of planning a route, once its carriers are chosen. It gives each task its order number, and decides
+ * whether the task is delivered now, waits, or ends unsent because another task carries its entry. Example: a refund
+ * that names no order waits up to the route's {@code order-wait} for an event of its payment that names one.
  */
 final class TaskScheduler {
 
@@ -64,7 +65,10 @@ final class TaskScheduler {
                 || (draft.fact.report().isEmpty() && draft.fact.reference().tier() == OrderReference.Tier.MODIFICATION);
     }
 
-    /** A carrier that was sent without its order is sent again, under the same key. */
+    /**
+     * Gives the task a new order number. A carrier that was sent without it is sent again, under the same key. A route
+     * that starts sagas gets a discrepancy instead if the task has succeeded, and a running task is booked again later.
+     */
     void setOrder(TaskDraft draft, String order) {
         if (order.isEmpty() || order.equals(draft.order)) {
             return;
@@ -136,6 +140,7 @@ final class TaskScheduler {
         return carrier.isPresent();
     }
 
+    /** How long after its arrival the task may wait for the shop's order number; zero if it need not wait. */
     private Duration waitForOrder(TaskDraft draft) {
         OrderReference own = draft.fact.reference();
         boolean hasOrder = !draft.order.isEmpty() && !(own.isProvisional() && draft.order.equals(own.order()));

@@ -13,11 +13,12 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 
 /**
- * A correction of a payment, as one record of its log tells it.
+ * One line of an order's history of corrections, such as a move or a void, for display. {@link #between} derives it
+ * from the states of a payment before and after one record of its log.
  *
  * @param order the one that an operator has chosen; empty unless it is a move
- * @param entries those that it has added, or given their order
- * @param tasks an operator has named one of these
+ * @param entries the entries that the correction has added, or given their order
+ * @param tasks the tasks under one of which the audit log names the operator
  * @param author empty if the provider has caused it, or the audit log does not say
  */
 public record LoggedCorrection(

@@ -6,10 +6,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How far a check of the whole ledger has come. Checking the payments adds the hashes of their rows and tasks to two
- * checksums, and a plain read of each table subtracts its own. If nothing remains, the table holds nothing else, and
- * only what is newer than the cutoff must be traced to its payment. Otherwise everything is, so a checksum never
- * decides that a payment differs.
+ * The position of {@code ledger verify}, which checks the whole ledger a page at a time. Besides checking each payment,
+ * it must find rows of {@code ledger_entry} and tasks that no payment knows. Two checksums spare it most of that
+ * search.
+ *
+ * <p>Step {@code PAYMENTS} adds the hashes of each payment's rows and tasks to the checksums. {@code ROW_SUM} and
+ * {@code TASK_SUM} read the tables and subtract the hash of all that they find. If zero remains, the table holds
+ * nothing else, so {@code ROWS} or {@code TASKS} traces only what is newer than the cutoff to its payment. Otherwise it
+ * traces everything, so a checksum never decides that a payment differs. {@code HOUR_SUMS} checks the hourly totals.
  *
  * @param cutoff the checksums cover what is older, so that traffic rarely disturbs them
  * @param position within the step; empty at its start

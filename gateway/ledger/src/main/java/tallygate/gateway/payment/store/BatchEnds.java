@@ -20,7 +20,12 @@ import tallygate.gateway.task.store.AdminSql;
 import tallygate.gateway.task.store.LaneIds;
 import tallygate.gateway.task.store.TaskRows;
 
-/** Finds the events that an operator has ended, although a request that brings them to a shop is forwarded. */
+/**
+ * Finds events that reach a plugin although an operator has voided, moved or resolved them. A provider's request with
+ * several events is a <em>batch</em>. On a route with {@code format: original}, one of its tasks, the <em>sender</em>,
+ * forwards the whole request, including the events whose own tasks were ended. Each of those gets a
+ * {@code correction-undelivered} discrepancy, so that an operator corrects the shop.
+ */
 final class BatchEnds {
     /**
      * Reads each lane's ended tasks since the batch arrived, which are few, instead of all tasks of those minutes. The
@@ -55,8 +60,8 @@ final class BatchEnds {
     }
 
     /**
-     * A sender reports them after each attempt. If its node crashed first and the sender is ended instead of being tried
-     * again, the booking of that end does so.
+     * Reports the ended events of the senders that this booking ends. A sender normally reports them after each
+     * attempt, but its node may have crashed first, and it is now ended instead of being tried again.
      */
     static void reportForEndedSenders(
             JdbcSession session, DiscrepancyWriter.Opener discrepancies, List<PlannedPayment> batch)

@@ -27,6 +27,8 @@ import tallygate.gateway.task.store.TaskRows;
 /**
  * Finds the refunds of an order that a provider has begun and not finished. The ledger books none of them, and a task
  * does not store the provider's status, so their webhooks are read again.
+ *
+ * <p>The balance probe puts off an order with such a refund, and a saga counts the money as about to leave.
  */
 public final class BegunRefunds {
     private static final String EVENTS = """
@@ -75,7 +77,7 @@ public final class BegunRefunds {
         return ifAnyRefund(session, order).orElse(List.of());
     }
 
-    /** The same, but empty only if the order has no event about a refund, begun or finished. */
+    /** Like {@link #of}, but empty only if the order has no event about a refund, begun or finished. */
     public Optional<List<Refund>> ifAnyRefund(JdbcSession session, byte[] order) throws SQLException {
         List<Event> ofOrder = session.prepare(OF_ORDER, order).list(BegunRefunds::event);
         List<Refund> pending = new ArrayList<>();

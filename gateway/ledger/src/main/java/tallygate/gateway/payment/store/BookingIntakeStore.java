@@ -9,7 +9,11 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.intake.Insertion;
 import tallygate.gateway.task.intake.IntakeStore;
 
-/** Books what it inserts before it returns. Recovery uses it, because it must know whether an effect was new. */
+/**
+ * An intake store that books the inserted tasks before it returns, where normal intake books them after the ACK. The
+ * recovery of lost webhooks uses it, because it must know whether a movement was new to the ledger. The results show
+ * the state after booking, so a task whose money another task already carries is reported as a sibling.
+ */
 public final class BookingIntakeStore implements IntakeStore {
     private final IntakeStore intake;
     private final PaymentStore payments;

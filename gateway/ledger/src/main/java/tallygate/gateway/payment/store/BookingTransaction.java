@@ -52,6 +52,9 @@ import tallygate.gateway.task.store.TaskRows;
 /**
  * Books a batch of tasks in one transaction: locks their payments, plans each, and writes the results. Each statement
  * serves many payments, except those for audit entries and discrepancies.
+ *
+ * <p>The caller runs {@link #plan}, which only locks and reads, and then {@link #write}. A payment that cannot be
+ * booked does not fail the batch: its tasks get a {@code booking-failed} discrepancy and are tried again in a minute.
  */
 final class BookingTransaction {
     private static final Logger log = LoggerFactory.getLogger(BookingTransaction.class);
@@ -162,7 +165,7 @@ final class BookingTransaction {
     /**
      * Also plans the payments of these hand bookings, whose tasks may all have expired.
      *
-     * @param changed see {@link HandActions#adjustments}
+     * @param changed see {@code HandActions.adjustments}
      */
     BookingTransaction including(Collection<HandBooking> bookings, List<Fact> changed) {
         bookings.stream()
@@ -178,7 +181,12 @@ final class BookingTransaction {
         return taskRows;
     }
 
-    /** @param mayHaveHistory whether tasks of earlier versions may be missing from the ledger */
+    /**
+     * Groups the tasks by payment and plans each group. Most payments need only the given tasks. The others are planned
+     * a second time, with all their tasks locked.
+     *
+     * @param mayHaveHistory whether tasks of earlier versions may be missing from the ledger
+     */
     List<TaskChange> plan(List<PaymentTask> given, boolean mayHaveHistory) throws SQLException {
         given.forEach(task -> tasks.put(task.id(), task));
         if (mayHaveHistory
@@ -233,7 +241,10 @@ final class BookingTransaction {
                 && group.tasks.stream().allMatch(task -> task.booking().order().isEmpty() && takesMoneyBack(task));
     }
 
-    /** It would go to the provider's order if its payment was moved or voided, and then lost its row. */
+    /**
+     * True if a refund or dispute has no stored payment, so that its log must be looked for. If the payment was moved
+     * or voided and then lost its row, the refund would otherwise go to the order that the provider names.
+     */
     private boolean hasMoneyBackWithoutPayment(Group group) {
         return group.keys.stream().noneMatch(payments::exists)
                 && group.tasks.stream().anyMatch(BookingTransaction::takesMoneyBack);
@@ -243,6 +254,9 @@ final class BookingTransaction {
         return task.fact().report().filter(report -> report.effect().sign() < 0).isPresent();
     }
 
+    /**
+     * Loads the payments of all ids that the tasks name, and puts tasks that share an id or a payment into one group.
+     */
     private Collection<Group> groups() throws SQLException {
         Map<TaskId, List<String>> keys = new HashMap<>();
         Map<TaskId, List<String>> elsewhere = new HashMap<>();

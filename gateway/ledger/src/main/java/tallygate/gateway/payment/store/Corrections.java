@@ -26,7 +26,11 @@ import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.store.LaneIds;
 
-/** Previews and records operators' corrections, inside the caller's transaction. */
+/**
+ * Previews and records operators' corrections, inside the caller's transaction: moving a payment to another order,
+ * voiding a movement, and undoing a void. A correction is only marked on a task here, and the next booking makes its
+ * entries. To see their result, the methods book the payment in a dry run, which writes nothing.
+ */
 public final class Corrections {
     /** The fingerprint of a payment without entries and corrections. */
     public static final String NOTHING_BOOKED = "payment\n";
@@ -212,7 +216,10 @@ public final class Corrections {
         return false;
     }
 
-    /** Changes with the payment's entries and with every correction, even one that the ledger has not booked yet. */
+    /**
+     * A text by which an approval notices that the payment has changed since it was requested. It changes with the
+     * payment's entries and with every correction, even one that the ledger has not booked yet.
+     */
     public static String fingerprint(JdbcSession session, TaskId id) throws SQLException {
         Optional<PaymentTask> task = task(session, true, id);
         if (task.isEmpty()) {
@@ -221,7 +228,7 @@ public final class Corrections {
         return describe(BookingTransaction.dryRun(session, true, task.get()));
     }
 
-    /** The same for a stored payment, whose tasks may have expired. */
+    /** The fingerprint of a stored payment, whose tasks may have expired. */
     public static String fingerprint(JdbcSession session, Payment stored) throws SQLException {
         for (TaskId id : stored.taskIds().reversed()) {
             Optional<PaymentTask> task = task(session, true, id);

@@ -24,7 +24,9 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 
 /**
- * Table {@code payment_customer}. Intake stores a customer's digests with the task, and its booking copies them here.
+ * Table {@code payment_customer}, which leads from a customer to payments, for searches and for erasing personal data.
+ * It holds only <em>digests</em>: keyed hashes of a customer's id or e-mail address. Intake stores them with the task,
+ * and its booking copies them here.
  */
 public final class CustomerIndex {
     private static final MultiRowSql INSERT = MultiRowSql.fineGrained(

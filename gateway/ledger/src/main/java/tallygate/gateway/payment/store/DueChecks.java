@@ -13,8 +13,9 @@ import tallygate.gateway.jdbc.MultiRowSql;
 import tallygate.gateway.jdbc.Params;
 
 /**
- * The table {@code payment_check}, which has a payment with a log checked soon after each booking, and again for as
- * long as a delivery of it can end without one.
+ * The table {@code payment_check}: a queue of payments for the ledger's check. A payment with a log, such as a
+ * corrected one, is queued by each booking and checked ten seconds later. It is checked again every two minutes while a
+ * delivery of it is unfinished, because that delivery can end without another booking.
  */
 final class DueChecks {
     /** The delay lets the booking's deliveries end, so that most payments are checked once. */
@@ -27,7 +28,7 @@ final class DueChecks {
         SELECT payment_key, UTC_TIMESTAMP(3) AS now FROM payment_check WHERE due_at <= UTC_TIMESTAMP(3) ORDER BY due_at LIMIT 1024
         """;
 
-    /** These two leave a row that a booking has changed meanwhile. */
+    /** This statement and {@code DELETE} skip a row that a booking has queued again meanwhile. */
     private static final MultiRowSql POSTPONE = MultiRowSql.of("""
         UPDATE payment_check FORCE INDEX (PRIMARY) SET due_at = UTC_TIMESTAMP(3) + INTERVAL 2 MINUTE
          WHERE due_at <= ? AND payment_key IN ((…))
@@ -53,7 +54,9 @@ final class DueChecks {
         return due.stream().map(Due::key).toList();
     }
 
-    /** Call it once the payments have been checked. */
+    /**
+     * Call it once the payments have been checked. Postpones those with an unfinished delivery, and removes the rest.
+     */
     int finish(JdbcSession session, Set<String> underWay) throws SQLException {
         Map<Boolean, List<String>> keys =
                 payments().stream().sorted().collect(Collectors.partitioningBy(underWay::contains));

@@ -27,9 +27,13 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.ThinEvents;
 
 /**
- * Keeps the {@link LedgerFindings#UNBOOKED} discrepancies in step with the gaps that booking has stored.
+ * Turns gaps into {@code unbooked-event} discrepancies, and resolves those when their gaps close. A <em>gap</em> is an
+ * event that tells of money which no ledger entry explains, such as a notice of a refund whose own event has not come.
+ * Booking inserts and deletes the rows of {@code ledger_gap}, and {@link #update} ties each row that lasts to a
+ * discrepancy. Similar gaps share one.
  *
- * <p>The {@code ledger_gap} table. Booking writes its rows, and {@link #update} ties them to discrepancies.
+ * <p>A <em>thin event</em> only names its object, and is a gap until the full event is there. Its <em>inquiry</em> is
+ * the task that fetches the full event.
  */
 public final class GapReports {
 
@@ -57,8 +61,9 @@ public final class GapReports {
                     + "', g.event_id)";
 
     /**
-     * While a question about a hand booking is open, the event that books the order's announced money may be waiting.
-     * A thin event's inquiry gets some time, unless an attempt has failed.
+     * The gaps to report now. A gap waits while a question about a hand booking is open on its order, because the event
+     * that books the announced money may be held for it. A thin event's inquiry gets some time, unless an attempt has
+     * failed.
      */
     private static final String DUE = GAPS + """
         WHERE discrepancy_id = 0 AND created_at <= UTC_TIMESTAMP(3) - INTERVAL ? SECOND
@@ -98,7 +103,7 @@ public final class GapReports {
     private static final String DELETE_EXPLAINED =
             "DELETE g FROM ledger_gap g WHERE g.discrepancy_id = ? AND " + HAS_FULL_EVENT;
 
-    /** The event that they name has no gap any more. */
+    /** The open discrepancies whose example event has no gap any more. Each gets another example, or is resolved. */
     private static final String OUTDATED = REPORTS + """
         WHERE status IN ({discrepancy.open}, {discrepancy.in_work}) AND kind = ? AND statement = ?
           AND NOT EXISTS (SELECT 1 FROM ledger_gap g WHERE g.task_id = d.task_id AND g.discrepancy_id = d.id AND NOT (%s))
@@ -210,7 +215,10 @@ public final class GapReports {
         return discrepancy.isPresent();
     }
 
-    /** Version 0.4.0 reported thin events as unknown types, so their types may be marked too. */
+    /**
+     * True if an operator has marked the event type as harmless, so that its gaps are deleted unreported. Version 0.4.0
+     * reported thin events as unknown types, so their types may be marked too.
+     */
     private static boolean isHarmless(JdbcSession session, OpenGap gap) throws SQLException {
         if (gap.cause() != Gap.Cause.UNKNOWN_TYPE && gap.cause() != Gap.Cause.THIN_EVENT) {
             return false;

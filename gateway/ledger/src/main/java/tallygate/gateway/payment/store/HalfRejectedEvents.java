@@ -12,8 +12,10 @@ import tallygate.gateway.payment.store.LedgerCheckStore.Difference;
 import tallygate.gateway.task.TaskId;
 
 /**
- * Finds events of a revoked key that an operator rejected only on an additional route. Versions before 0.11.0 left
- * such a forgery in the ledger.
+ * Finds, for {@code ledger verify}, possibly forged events that still count in the ledger. Such an event arrived under
+ * a key that was later revoked, and an operator rejected it on an additional route but not on the endpoint's main
+ * route. Versions before 0.11.0 did not void the event in that case. This class only reports it, and an operator
+ * decides.
  */
 final class HalfRejectedEvents {
     private static final String REJECTED = """

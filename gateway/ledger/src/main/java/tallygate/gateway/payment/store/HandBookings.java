@@ -38,7 +38,11 @@ import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.store.TaskStates;
 
-/** The {@code hand_booking} table, inside the caller's transaction. */
+/**
+ * Reads and writes table {@code hand_booking}, inside the caller's transaction. A row is money that an operator has
+ * booked: an adjustment, or an acceptance, which has task id 0. The finders return the rows that may be the same money
+ * as a provider's movement, so that it is not delivered twice. {@link #write} stores the result of that comparison.
+ */
 public final class HandBookings {
     private static final String LATEST = "SELECT MAX(booked_at) AS booked_at FROM hand_booking";
     private static final String SELECT =
@@ -117,8 +121,9 @@ public final class HandBookings {
     }
 
     /**
-     * A booking looks for hand bookings after it has written its entries, and a hand booking calls this after it is
-     * committed. So one of the two sees the other, and neither waits for other orders.
+     * Waits until the order's uncommitted ledger entries are committed, which closes a race. The booking of an event
+     * looks for hand bookings after it has written its entries, and a hand booking calls this after it is committed. So
+     * at least one of the two sees the other, and neither waits for other orders.
      */
     void awaitEntries(String order) throws SQLException {
         if (!order.isEmpty()) {
@@ -250,8 +255,8 @@ public final class HandBookings {
     }
 
     /**
-     * Has booking read the answer to its question. Call it before the discrepancy is locked, because booking locks the
-     * task first.
+     * If the discrepancy asks about a hand booking, makes its task due, so that booking reads the operator's answer.
+     * Call it before the discrepancy is locked, because booking locks the task first.
      */
     public void answering(DiscrepancyFinding finding) throws SQLException {
         if (finding.kind().equals(LedgerFindings.BOOKED_BY_HAND)

@@ -21,7 +21,12 @@ import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.store.TaskStates;
 
-/** Gives {@link HandPlanner} all that it needs to see of one booking, under its locks, and stores what it decides. */
+/**
+ * Wraps one booking transaction so that it does not deliver money which an operator has booked by hand. {@link #plan}
+ * first plans the tasks as usual, and that plan stands if no hand booking is concerned. Otherwise it locks all
+ * connected payments, tasks and hand bookings, stores the holds and questions that {@link HandPlanner} decides on, and
+ * plans again. The caller writes the plan, and then calls {@link #finish}.
+ */
 final class HandComparison {
     /** Locks and reads the tasks that are to be booked. */
     @FunctionalInterface
@@ -150,7 +155,8 @@ final class HandComparison {
     }
 
     /**
-     * The last step before the commit; see {@link HandBookings#awaitEntries}.
+     * The last step before the commit. Looks for hand bookings again, since one may have been committed meanwhile; see
+     * {@link HandBookings#awaitEntries}. The exception makes the caller book the tasks again.
      *
      * @throws StoreException TRANSIENT if the written booking may concern a hand booking that it was not compared with
      */

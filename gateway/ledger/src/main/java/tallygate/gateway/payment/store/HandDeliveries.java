@@ -13,11 +13,17 @@ import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.ProvidersOrders;
 import tallygate.gateway.task.TaskId;
 
-/** Decides whether a delivery that a person has declared booked by hand can still be made. It takes no lock. */
+/**
+ * Decides whether an operator may take back the answer "the shop has it", with which a task was ended undelivered, and
+ * have the task sent after all. That is refused if the payment has since been corrected on the assumption that the shop
+ * had the money, if the money went out as an adjustment, or if there is no webhook to forward. It takes no lock.
+ */
 public final class HandDeliveries {
     private HandDeliveries() {}
 
-    /** Why it cannot, with the next step; empty if its entry can be delivered under its key. */
+    /**
+     * Why the task cannot be sent, with the operator's next step; empty if its entry can be delivered under its key.
+     */
     public static Optional<Sentence> obstacle(JdbcSession session, TaskId id) throws SQLException {
         Optional<PaymentTask> found = PaymentTaskRows.withoutPayloads(session).read(List.of(id)).stream()
                 .filter(task -> DeliveryDecision.of(task, DeliveryDecision.NONE) == DeliveryDecision.BY_HAND)

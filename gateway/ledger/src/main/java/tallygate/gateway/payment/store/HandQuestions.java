@@ -25,7 +25,12 @@ import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.store.LongIds;
 
-/** The {@code hand_question} table, inside the caller's transaction. */
+/**
+ * Reads and writes table {@code hand_question}, inside the caller's transaction. A row asks an operator whether a
+ * provider's movement and a hand booking are the same money. The operator does not write the row: resolving its
+ * {@code booked-by-hand} discrepancy means "same money", and releasing its task means "another movement". The column
+ * {@code answer} stays {@code NONE} until the next booking reads that, so several queries look at those tables too.
+ */
 final class HandQuestions {
     private static final String KIND = "d.kind = '" + LedgerFindings.BOOKED_BY_HAND + "'";
     private static final String DISCREPANCY =
@@ -199,7 +204,7 @@ final class HandQuestions {
         values.update();
     }
 
-    /** Leaves a question that was answered. */
+    /** Deletes the question, unless it has an answer. */
     void forget(String account, String reference) throws SQLException {
         session.update(FORGET, IdColumns.column(account), IdColumns.column(reference));
     }

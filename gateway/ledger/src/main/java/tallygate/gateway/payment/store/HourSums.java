@@ -26,8 +26,10 @@ import tallygate.gateway.payment.query.SignedKind;
 import tallygate.gateway.payment.store.LedgerStore.Sum;
 
 /**
- * Table {@code ledger_hour_sum}. It answers for the hours that are summed, and the entries answer for all others. So
- * a late entry counts at once. The sums are a second copy of the totals, which {@link #check} compares with the first.
+ * Table {@code ledger_hour_sum}, which caches the ledger's totals by hour, account, currency and kind. A total is read
+ * from it for the hours that are marked as summed, and from {@code ledger_entry} for all others. A late entry removes
+ * its hour's mark, so it counts at once. {@link #check} compares the cached sums with the entries. Hours are numbered
+ * from 1970.
  */
 public final class HourSums {
     private static final Logger log = LoggerFactory.getLogger(HourSums.class);

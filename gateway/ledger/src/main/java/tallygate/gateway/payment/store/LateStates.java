@@ -23,7 +23,11 @@ import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.store.TaskRows;
 
-/** Reads what {@link LateState} needs to judge one task. */
+/**
+ * Reads what {@link LateState} needs to tell whether a webhook that is about to be forwarded would undo a newer one
+ * that the plugin has had, as a paid invoice can undo a cancellation. It reads the route's events about the same
+ * object, payment or order, and for a Stripe invoice or Checkout also the later events of its subscription.
+ */
 public final class LateStates {
     /** By our clock, an event may have arrived before the time that the provider gives it. */
     private static final Duration CLOCK_MARGIN = Duration.ofHours(1);

@@ -77,7 +77,7 @@ public final class LedgerCheckStore {
         /** The key of a detail that names a {@code correction-undelivered} discrepancy. */
         public static final String SHOP_DIFFERS = "check.shop-differs";
 
-        /** The key of a detail that names an event which may be forged. */
+        /** The key of a detail that names a possibly forged event, which was rejected on one route but still counts. */
         public static final String HALF_REJECTED = "check.half-rejected";
 
         /** False if the payment adds up, so that a rebuild would change nothing. */
@@ -102,8 +102,8 @@ public final class LedgerCheckStore {
     }
 
     /**
-     * Checks one page. Like every check, it stores only the reports of corrections that a shop has missed, and the first
-     * record of a payment that an earlier release has corrected.
+     * Checks one page and repairs nothing. Like every check, it stores only the discrepancies about corrections that a
+     * plugin's shop has missed, and the first log record of a payment that an earlier release has corrected.
      *
      * @param cursor empty for the first page
      * @throws IllegalArgumentException if the cursor is none of this scan

@@ -21,7 +21,12 @@ import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskId;
 
-/** Finds the tasks that earlier versions stored, and records how far they have been entered into the ledger. */
+/**
+ * Finds tasks by the ids of their payments, through the indexes of {@code async_task}. Its main use is the ledger's
+ * <em>history</em>: the tasks that versions without a ledger stored. Those are booked in the background, a window of
+ * ids at a time, and table {@code ledger_history} records how far that has come. Until it is complete, booking also
+ * looks up the earlier tasks of each payment. The check, the rebuild and hand bookings look up tasks of any version.
+ */
 final class LedgerHistory {
     private static final String IS_COMPLETE = "SELECT is_complete FROM ledger_history";
     private static final String CURSOR = "SELECT last_task_id FROM ledger_history";
@@ -99,7 +104,7 @@ final class LedgerHistory {
         return related(session, OF_EARLIER, tasks);
     }
 
-    /** The same, of any version. */
+    /** Like {@code related}, but finds the tasks of any version. */
     static Set<TaskId> allRelated(JdbcSession session, Collection<PaymentTask> tasks) throws SQLException {
         return related(session, OF_ALL, tasks);
     }

@@ -9,7 +9,12 @@ import tallygate.gateway.jdbc.Batches;
 import tallygate.gateway.jdbc.JdbcSession;
 import tallygate.gateway.jdbc.MultiRowSql;
 
-/** Which hours of table {@code ledger_hour} can be trusted. A late entry discards the summary of its hour. */
+/**
+ * Tracks which hourly summaries of the ledger can be trusted. Table {@code ledger_hour} summarises each past hour's
+ * entries, so that searches and totals need not read them. An entry is dated by its provider, so it can be booked into
+ * an hour that is already summarised. That discards the summary, and a job makes it again. Hours are numbered from
+ * 1970.
+ */
 public final class LedgerHours {
     /** No summary is trusted for an hour this recent, so an ordinary entry costs no write. */
     public static final Duration LATE_AFTER = Duration.ofHours(1);

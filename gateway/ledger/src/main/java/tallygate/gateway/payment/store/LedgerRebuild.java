@@ -32,8 +32,10 @@ import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskId;
 
 /**
- * Collects all that is stored of one payment under its lock, has {@link PaymentRebuilder} judge it, and writes the
- * result.
+ * Repairs one damaged payment for {@code ledger rebuild}, inside the caller's transaction. The constructor locks the
+ * payment and collects all that is stored of it: its <em>records</em> in table {@code payment}, its logs, its tasks and
+ * its rows of {@code ledger_entry}. {@link PaymentRebuilder} works out the right state or refuses. {@link #preview}
+ * shows the result, and only {@link #write} changes anything.
  */
 public final class LedgerRebuild {
     private static final String PROVIDER =
@@ -149,7 +151,10 @@ public final class LedgerRebuild {
                 .reduce(Payment.EMPTY, (all, one) -> LogRecord.of(one).applyTo(all));
     }
 
-    /** Another account's keys for the payment point to its row, or are lost with it. */
+    /**
+     * True if the task is another account's event about this same payment. That account's keys for the payment point to
+     * its row, or are lost with it.
+     */
     private boolean hasJoined(PaymentTask task) throws SQLException {
         if (task.accounts().contains(EffectKeys.scope(ledger.key()))) {
             return false;

@@ -37,8 +37,12 @@ import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskState;
 
 /**
- * Screens one page of payments, rows or tasks with a few plain reads. It takes no lock, so a suspect may add up after
- * all.
+ * The fast first pass of the ledger's check, over one page of payments, rows of {@code ledger_entry} or tasks. It takes
+ * no lock, so it only collects {@link #suspects}, which {@link LedgerCheckStore} checks again under their locks.
+ *
+ * <p>The caller runs one scan method and reads the results from the fields. {@link #payments()} compares each payment
+ * with its rows, tasks and log. {@link #rows} and {@link #tasks} <em>trace</em> each row or task back to its payment,
+ * to find those that no payment lists. The {@code subtract} methods feed the checksums that spare most of that tracing.
  */
 final class LedgerScreen {
     private static final String TASKS = """
@@ -164,7 +168,7 @@ final class LedgerScreen {
         return this;
     }
 
-    /** Tracing has reported the others. */
+    /** The keys whose payments are readable. Tracing has made suspects of the others. */
     private List<String> intact(Collection<String> keys) {
         return keys.stream()
                 .filter(key -> stored.intact(stored.root(key)).isPresent())

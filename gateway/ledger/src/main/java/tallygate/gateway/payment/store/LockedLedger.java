@@ -27,7 +27,12 @@ import tallygate.gateway.payment.store.LedgerCheckStore.Difference;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskId;
 
-/** One payment under its row lock, which keeps bookings away: finds what belongs to it, and checks it for certain. */
+/**
+ * Checks one payment under its row lock. The lock keeps bookings away, so a difference found here is real, unlike one
+ * that {@link LedgerScreen} suspects. {@link #check()} compares the payment's <em>record</em> in table {@code payment}
+ * with its rows of {@code ledger_entry}, its tasks, its log and its hand bookings, and is empty if all agree.
+ * {@link LedgerRebuild} uses the same searches for rows and tasks.
+ */
 final class LockedLedger {
     private static final String TASKS_OF_ORDER =
             "SELECT id FROM async_task FORCE INDEX (k_biz) WHERE biz_id = ? ORDER BY id DESC LIMIT 5000";
@@ -66,8 +71,9 @@ final class LockedLedger {
     }
 
     /**
-     * Does what {@link ShopCheck} calls for, which also begins the log of a payment from an earlier release. Returns the
-     * discrepancies that booking had missed and that no operator has resolved. Call it only for a payment that adds up.
+     * Opens the discrepancies that {@link ShopCheck} finds for plugins' shops and stores their baselines, which also
+     * begins the log of a payment from an earlier release. Returns the discrepancies that booking had missed and that
+     * no operator has resolved. Call it only for a payment that adds up.
      */
     Optional<Difference> checkShops(DiscrepancyWriter discrepancies) throws SQLException {
         Payment payment = payments.payment(key);

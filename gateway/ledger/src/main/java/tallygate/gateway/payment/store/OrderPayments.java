@@ -14,7 +14,10 @@ import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.query.StoredEntry;
 import tallygate.gateway.task.TaskId;
 
-/** Finds the other payment records of an order, without locks. */
+/**
+ * Finds the other payments of an order, without locks. A refund that names only its order is stored as a payment of its
+ * own, so the callers need these to tell whether a payment has been refunded in full.
+ */
 public final class OrderPayments {
     private static final int ROWS_MAX = 200;
 
@@ -24,7 +27,10 @@ public final class OrderPayments {
 
     private OrderPayments() {}
 
-    /** Empty if an order has too many rows or a damaged record, because then not all its payments are known. */
+    /**
+     * The other payments of these orders that share an account with this one. Empty if an order has too many rows or a
+     * damaged record, because then not all its payments are known.
+     */
     public static List<Payment> beside(JdbcSession session, Payment payment, Collection<String> orders)
             throws SQLException {
         Set<String> keys = new TreeSet<>();

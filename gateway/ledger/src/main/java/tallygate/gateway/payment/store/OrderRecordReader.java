@@ -22,7 +22,11 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.store.AdminSql;
 import tallygate.gateway.task.store.TaskRows;
 
-/** Reads all that is stored of some orders' money, without locks, in a number of statements that does not depend on theirs. */
+/**
+ * Reads, for the comparison with a shop's balances, all that is stored of some orders' money: payments, tasks, and the
+ * discrepancies and acceptances that make a comparison pointless for now. It takes no locks, and reads all orders
+ * together. An order with {@code ROWS_MAX} rows or more comes back empty and marked as not whole.
+ */
 public final class OrderRecordReader {
     /** For one statement. Orders that reach it together are read in halves. */
     private static final int ROWS_MAX = 5_000;

@@ -30,6 +30,10 @@ import tallygate.gateway.task.TaskId;
 /**
  * The rows of table {@code payment} that one transaction reads and writes. Their locks serialise the bookings of a
  * payment across nodes. A new payment has no row to lock, so its insert fails if another node was first.
+ *
+ * <p>A payment is known under several ids, and each has a row with the key {@code account:id}. One row, the
+ * <em>root</em>, holds the payment, and the others point to it through {@code part_of}. Changes are kept in memory
+ * until {@link #write}.
  */
 final class PaymentRows {
     private static final String SELECT =

@@ -34,10 +34,10 @@ import tallygate.gateway.task.store.LaneIds;
 import tallygate.gateway.task.store.TaskRows;
 
 /**
- * Books payments, and has what deliveries and upgrades need from the ledger. Every method may throw
- * {@link tallygate.gateway.runtime.StoreException}.
- *
- * <p>Runs {@link BookingTransaction}s: finds the tasks that wait for one, retries races and isolates what keeps failing.
+ * The entry point for booking on the database. It finds the tasks that wait to be booked, runs
+ * {@link BookingTransaction}s, retries races and isolates a task that keeps failing. It also books the
+ * <em>history</em>, the tasks of versions without a ledger, and chooses the one task that forwards a request with
+ * several events. Every method may throw {@link tallygate.gateway.runtime.StoreException}.
  */
 public final class PaymentStore implements BookingStore {
     private static final int BATCH_SIZE = 256;
@@ -123,7 +123,10 @@ public final class PaymentStore implements BookingStore {
         }
     }
 
-    /** The rows do not show yet which tasks this booking adds to an order, so those orders are left to the claim. */
+    /**
+     * The webhooks for plugins that no related task must precede, so that they may run without a claim. The rows do not
+     * show yet which tasks this booking adds to an order, so those orders are left to the claim.
+     */
     private static Set<TaskId> inOrder(JdbcSession session, List<TaskChange> changes) throws SQLException {
         Set<String> growing = new HashSet<>();
         for (TaskChange change : changes) {

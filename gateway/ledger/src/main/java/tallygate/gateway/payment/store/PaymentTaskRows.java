@@ -37,9 +37,15 @@ import tallygate.gateway.task.store.LaneIds;
 import tallygate.gateway.task.store.LongIds;
 import tallygate.gateway.task.store.TaskStates;
 
-/** Locks tasks and reads them as the ledger sees them. */
+/**
+ * Reads rows of {@code async_task} into {@link PaymentTask}s, with locks for booking and without for previews and
+ * checks. A row that cannot be parsed is left out and noted as {@link Damage}, so that it does not fail the others.
+ */
 final class PaymentTaskRows {
-    /** A first attempt that succeeds is not recorded, but every success needs a lease, ends it and clears the last outcome. */
+    /**
+     * {@code lacks_success} finds a task that is marked as delivered without a successful attempt. A first attempt that
+     * succeeds is not recorded, but every success needs a lease, ends it and clears the last outcome.
+     */
     private static final String SELECT = """
         SELECT t.id, t.source, t.endpoint, t.provider, t.route, t.lane, t.biz_type, t.biz_id, t.event_id, t.event_type,
                t.provider_txn_id, t.amount_minor, t.currency, COALESCE(t.occurred_at, t.created_at) AS event_time,

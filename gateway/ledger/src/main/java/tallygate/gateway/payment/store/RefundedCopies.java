@@ -25,9 +25,12 @@ import tallygate.gateway.task.store.MySqlAdminStore;
 import tallygate.gateway.task.store.TaskStates;
 
 /**
- * Applies {@link FullRefunds} inside a booking's transaction. A copy that is held for lack of its webhook is booked,
- * unsent, once it is refunded in full: the shop has nothing to deliver. If a refund is then reversed or voided, the
- * shop lacks a payment again, and that is reported. Only copies, and refunds that name no payment, cost statements.
+ * Ends the hold of a recovered payment once it is refunded in full, inside a booking's transaction. A <em>copy</em> is
+ * a payment that was recovered from a statement or a query. It is held if its route needs the webhook that never came.
+ * After a full refund the shop has nothing to fulfil, so the copy is booked without being sent.
+ *
+ * <p>If a refund is then reversed or voided, the shop lacks a payment again, and a {@code copy-held} discrepancy says
+ * so. {@link FullRefunds} has the rules. Only copies, and refunds that name no payment, cost statements.
  */
 final class RefundedCopies {
     private final JdbcSession session;

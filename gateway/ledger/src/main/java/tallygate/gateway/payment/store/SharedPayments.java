@@ -24,14 +24,14 @@ import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.TaskId;
 
 /**
- * Makes one payment of the events that reach several accounts of a provider. Examples: one Stripe account has two
- * endpoints; or a WeChat Pay v2 order is found by a query at the merchant's v3 account, and its webhook reaches the v2
- * account later.
+ * Makes one payment of the events that reach several accounts of a provider, so that its money is booked once.
+ * Examples: one Stripe account has two endpoints; or a WeChat Pay v2 order is found by a query at the merchant's v3
+ * account, and its webhook reaches the v2 account later.
  *
- * <p>Each event stores its payment's id under a key of the whole provider, so that a race fails on the unique index. A
- * payment from before the second account was configured lacks that key. An event therefore also reads the keys of its
- * merchant's other accounts, in the statement that reads its own. A recovered copy stores those too, since its account
- * is a guess.
+ * <p>A payment's key is normally {@code account:id}. Each event also stores {@code *provider:id}, so that a race
+ * between accounts fails on the unique index. A payment from before the second account was configured lacks that key.
+ * An event therefore also reads the keys of its merchant's other accounts, in the statement that reads its own. A
+ * <em>copy</em>, an event recovered from a statement or a query, stores those too, since its account is a guess.
  */
 final class SharedPayments {
     private static final String PROVIDER_KEY = "*";
@@ -123,8 +123,9 @@ final class SharedPayments {
     }
 
     /**
-     * A payment has one main route, and each of its accounts may name another. A new task therefore takes the scope
-     * that its receiver has in the payment, and counts as additional if the receiver is new to it.
+     * Decides for each new task whether its route is the payment's main route or an additional one, which is its
+     * <em>scope</em>. A payment has one main route, and each of its accounts may name another. A new task therefore
+     * takes the scope that its receiver has in the payment, and counts as additional if the receiver is new to it.
      */
     List<PaymentTask> withScopes(Payment before, List<PaymentTask> tasks) {
         List<String> own = tasks.getFirst().accounts();

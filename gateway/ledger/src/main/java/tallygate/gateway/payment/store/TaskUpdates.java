@@ -29,6 +29,8 @@ import tallygate.gateway.task.store.LongIds;
 /**
  * Writes what booking decided to {@code async_task}. Each update is guarded by the state that the decision was based
  * on.
+ *
+ * <p>Column {@code link_due} is the time at which a task is due to be booked again, and is null if it is not.
  */
 final class TaskUpdates {
 

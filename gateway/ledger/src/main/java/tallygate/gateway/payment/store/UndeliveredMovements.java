@@ -17,8 +17,9 @@ import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.store.ProbeScheduler;
 
 /**
- * Has the probes ask for the balances of orders whose movements have ended without an attempt that would schedule that:
- * booked by hand, withdrawn, or left to an operator. An ordinary booking costs no statement.
+ * Schedules a comparison of the shop's balance with the ledger for each order that has an entry which will not be
+ * delivered: it was booked by hand, withdrawn, or left to an operator. Normally a delivery schedules that comparison,
+ * so these orders would go unchecked. An ordinary booking costs no statement.
  */
 final class UndeliveredMovements {
     private UndeliveredMovements() {}
@@ -37,7 +38,10 @@ final class UndeliveredMovements {
         }
     }
 
-    /** Entering the tasks of an earlier version triggers none of them, so an upgrade asks about no old order. */
+    /**
+     * The live orders of the entries that this booking finds undelivered. Only tasks that were due for booking count.
+     * An earlier version's tasks are not, so an upgrade asks about no old order.
+     */
     private static List<String> orders(PlannedPayment planned) {
         Payment after = planned.after();
         Set<EffectKey> keys = new HashSet<>();

@@ -12,12 +12,14 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.store.BookingUpdates;
 
 /**
- * Holds tasks until an operator says whether their movement is booked already, and ends that wait. The caller has
- * locked them.
+ * Applies to a task what the comparison with hand bookings has decided. It holds the task until an operator says
+ * whether its movement was already booked by hand, or ends that wait by releasing, resolving or rejecting it. The
+ * caller has locked the task.
  */
 final class WaitingTasks {
     /**
-     * For readers only. It differs from that of version 0.5.0, whose nodes would apply their own rules to the answer.
+     * The hold's text, which is only for people. It differs from that of version 0.5.0, whose nodes would apply their
+     * own rules to the answer.
      */
     private static final Sentence ASKED = Sentence.of("outcome.maybe-by-hand");
 
