@@ -12,8 +12,10 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Adds each order's {@code balanceMinor} to a probe's answers. Use it directly only if each balance is read in a
- * transaction of its own, as in the Spring Boot starter. Otherwise pass the function to {@code Receiver.answerProbe}.
+ * Adds each order's {@code balanceMinor} to the response to a <em>probe</em>: Tallygate's request that asks a shop
+ * which deliveries it has booked and how much money it shows for their orders. Use this class directly only if each
+ * balance is read in a transaction of its own, as in the Spring Boot starter. Otherwise pass the function to
+ * {@code Receiver.answerProbe}.
  */
 public final class BalanceAnswers {
     private static final Logger log = Logger.getLogger(BalanceAnswers.class.getName());

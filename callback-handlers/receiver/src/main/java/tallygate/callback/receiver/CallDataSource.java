@@ -9,15 +9,19 @@ import java.util.logging.Logger;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** Lends the transaction of the call on the current thread. It has no pool, so it ignores a pool's settings. */
+/**
+ * The data source of {@link HandlerContext#dataSource}, through which Spring or MyBatis write in the transaction that
+ * stores a delivery's idempotency key. {@link #getConnection()} returns the transaction of the handler call that runs
+ * on the current thread, and throws if none runs. There is no connection pool, so a pool's settings are ignored.
+ */
 final class CallDataSource implements DataSource {
     private final Thread opener = Thread.currentThread();
 
     private volatile @Nullable TransactionGuard whileOpening;
 
     /**
-     * A unit test calls {@code open} itself, with its own unguarded connection. That one is lent on this thread, until
-     * a delivery has used the data source.
+     * A unit test calls the handler's {@code open} itself, with a plain connection that no {@link TransactionGuard}
+     * wraps. That connection is lent on this thread, until a delivery has used the data source.
      */
     CallDataSource(Connection ofContext) {
         if (!TransactionGuard.isGuarded(ofContext)) {

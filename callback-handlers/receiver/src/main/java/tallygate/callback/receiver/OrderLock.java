@@ -10,14 +10,16 @@ import java.util.Arrays;
 import tallygate.callback.guard.EffectGuard;
 
 /**
- * Locks one receiver's order until the transaction ends. An empty order takes no lock.
+ * Makes one receiver's deliveries of one order take turns, by locking the order until the transaction ends. A delivery
+ * without an order number takes no lock.
  *
- * <p>The lock is a row of {@code applied_effect}: the order's deliveries are numbered from 0, and each inserts the first
- * free number. That insert waits for a transaction that holds the number. Whoever then cannot see the previous number
- * has a snapshot from before the lock, and must begin again. An advisory lock would not show that, MySQL's named lock
- * outlasts the transaction, and {@code FOR UPDATE} needs a grant that the shop may not have given.
+ * <p>The lock is a row of {@code applied_effect}: the order's deliveries are numbered from 0, and each inserts the
+ * first free number. Example: a payment has committed row 0, and two refunds arrive together. Both insert row 1, so the
+ * second waits for the first to commit, and then takes row 2. If it cannot read row 1 afterwards, it has a snapshot
+ * from before the lock, and must begin again. An advisory lock would not show that, MySQL's named lock outlasts the
+ * transaction, and {@code FOR UPDATE} needs a grant that the shop may not have given.
  *
- * <p>If that transaction rolls back, InnoDB lets two waiting inserts deadlock. {@link #enterQueue} avoids that.
+ * <p>If the holder of a number rolls back, InnoDB lets two waiting inserts deadlock. {@link #enterQueue} avoids that.
  */
 final class OrderLock {
     /** Up to this number, trying each is cheaper than looking for the last. */
@@ -47,11 +49,12 @@ final class OrderLock {
     }
 
     /**
-     * Takes the lock and stores the keys as the transaction's first write. An order's first delivery needs no further
-     * statement for its row. The second, such as a refund, tries the next number in the same way: that succeeds only if
-     * the keys are new, so the first number was taken.
+     * Takes the lock and stores the idempotency keys in one statement, as the transaction's first write. It tries
+     * number 0, for an order's first delivery, and then number 1, for a second one such as a refund. The second try
+     * succeeds only if the keys are new, which proves that the first failed because number 0 was taken.
      *
-     * @return false if a key is stored, or the order has had two deliveries; the transaction is then rolled back
+     * @return false if a key is stored, or the order has had two deliveries. The transaction is then rolled back, and
+     *     the caller falls back on {@link #take}.
      */
     boolean beginWith(String... keys) throws SQLException {
         if (!isRow) {
@@ -66,6 +69,7 @@ final class OrderLock {
         return guard.beginWith(transaction, rows);
     }
 
+    /** Inserts the order's first free number, and waits while another transaction holds that number. */
     void take() throws SQLException {
         while (isRow && !guard.add(transaction, row(number))) {
             number = number == (isInnoDb ? TRIED_NUMBERS_MAX : 0) ? lastNumber() + 1 : number + 1;
@@ -76,7 +80,10 @@ final class OrderLock {
         }
     }
 
-    /** In InnoDB a locking read, which fixes no snapshot. A row after the numbers keeps its gap lock from other orders. */
+    /**
+     * The order's highest number. In InnoDB this is a locking read, which fixes no snapshot. An extra row that sorts
+     * after the numbers keeps the read's gap lock away from other orders.
+     */
     private long lastNumber() throws SQLException {
         String end = prefix + ":end";
         if (isInnoDb) {

@@ -161,7 +161,8 @@ public final class Receiver {
      * Locks the order, stores the idempotency key and calls the booking, unless the key is stored already.
      *
      * @param transaction the connection that the booking writes on, with autocommit off
-     * @return the HTTP status to respond with once the transaction has committed
+     * @return the HTTP status to respond with once the transaction has committed: 204 if the event is booked now, 200
+     *     if it was booked before, and 425 if its order is not known yet
      */
     public int handle(Connection transaction, Envelope event, Booking booking) throws SQLException {
         return handle(transaction, event, booking, false);
@@ -186,6 +187,10 @@ public final class Receiver {
         return handle(transaction, event, booking, true);
     }
 
+    /**
+     * @param sharesLast stores the rows that all receivers of the key share after the booking instead of before it, so
+     *     that the other receivers do not wait; see {@link ReceiverKeys}
+     */
     private int handle(Connection transaction, Envelope event, Booking booking, boolean sharesLast)
             throws SQLException {
         if (event.lacksOrder()) {
@@ -224,6 +229,7 @@ public final class Receiver {
         if (!(sharesLast ? keys.claimOwn(transaction, key) : keys.claim(transaction, key))) {
             return ALREADY_DONE;
         }
+        // If an earlier attempt may have committed money in another transaction, only an operator may retry.
         if (event.isAutoRetry() && !keys.doubt(transaction, key)) {
             throw new BookedApartException();
         }
@@ -240,7 +246,10 @@ public final class Receiver {
         return DONE;
     }
 
-    /** Commits under the order's lock, since Tallygate may have timed out, and its retry may be waiting already. */
+    /**
+     * Rolls the booking back, and records that it may have committed money in another transaction. Commits that record
+     * under the order's lock, since Tallygate may have timed out, and its retry may be waiting already.
+     */
     private void recordDoubt(Connection transaction, Savepoint locked, String key, Throwable cause) {
         try {
             try {

@@ -10,16 +10,17 @@ import tallygate.callback.guard.EffectGuard;
 import tallygate.callback.guard.Once;
 
 /**
- * One receiver's keys in {@code applied_effect}. Its own row is a digest of name and key, so both may have any length.
+ * Records in {@code applied_effect} which idempotency keys one named receiver has booked, so that several receivers on
+ * one database each book a delivery once. The receiver's <em>own row</em> is a digest of its name and the key, so both
+ * may have any length.
  *
- * <p>Version 0.4.0 stores the bare key, which counts for every receiver. The first receiver to book a key stores it
- * bare too, so that an instance still on 0.4.0 does not book it again, and adds a marker which tells the other
- * receivers that this bare key does not count.
+ * <p>Version 0.4.0 of this library stores the <em>bare</em> key, without a name, which counts for every receiver. So
+ * the first receiver to book a key adds two <em>shared rows</em>: the bare key, so that an instance still on 0.4.0 does
+ * not book it again, and a marker which tells the other receivers that this bare key does not count.
  *
- * <p>All receivers share those two rows, and whoever inserts them holds their locks until it commits. {@link #begin}
- * stores them before the booking, so other receivers of the key wait for it. {@link #beginOwn} and {@link #finish}
- * store them after it, which takes one more statement. Both ways commit the same rows, and exclude each other and every
- * earlier release.
+ * <p>Whoever inserts the shared rows holds their locks until it commits. {@link #begin} stores them before the booking,
+ * so other receivers of the key wait for it. {@link #beginOwn} and {@link #finish} store them after it, which takes one
+ * more statement. Both ways commit the same rows, and exclude each other and every earlier release.
  *
  * <p>The table also holds the rows of {@link OrderLock}, which earlier releases ignore.
  */
@@ -142,8 +143,9 @@ public final class ReceiverKeys {
     }
 
     /**
-     * Records that an attempt may have booked apart from the key. Beside the key, this row means nothing, so a retry
-     * finds it by inserting it, which fixes no snapshot.
+     * Records that an attempt may have committed money outside the key's transaction, so that only an operator may
+     * retry it. Once the key is booked, this row means nothing. A retry therefore looks for the row by inserting it,
+     * which unlike a read fixes no snapshot.
      *
      * @return false if that was recorded before
      */

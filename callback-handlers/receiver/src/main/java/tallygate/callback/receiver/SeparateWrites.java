@@ -7,11 +7,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Decides whether one call of the user's code may have booked apart from its key. The framework's adapter reports what
- * the call commits elsewhere.
+ * Decides whether a failed call of the shop's code may be retried. A rollback undoes only the transaction that stores
+ * the idempotency key. If the call has committed its booking elsewhere, as in a {@code REQUIRES_NEW} transaction, a
+ * retry would book twice. The framework's adapter reports such commits through {@link #add}.
  *
- * <p>A changed row always counts as a booking. A new row is an audit entry if the call also wrote in the key's
- * transaction, and may be the booking otherwise.
+ * <p>A row that was updated or deleted elsewhere always counts as a booking. A row that was inserted elsewhere is taken
+ * for an audit entry if the call also wrote in the key's transaction, and may be the booking otherwise.
  */
 public final class SeparateWrites {
     /** What was committed outside the key's transaction, from harmless to certain. */
@@ -28,6 +29,8 @@ public final class SeparateWrites {
     private final Optional<WriteCounts> before;
 
     private Kind apart = Kind.NONE;
+
+    /** Whether the call has written in the key's transaction too. */
     private boolean hasJoined;
 
     /** Create it right before the call, in the transaction that stores the key. */

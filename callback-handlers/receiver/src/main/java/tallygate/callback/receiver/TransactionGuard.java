@@ -20,9 +20,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lends a transaction to the user's code, which cannot end it. Otherwise the key and the writes could part: after a
- * deadlock, for example, the database has dropped the key, and a handler that swallows the error and goes on would
- * commit its remaining writes without it.
+ * Wraps the connection that a handler gets, so that the handler cannot end the transaction which stores the delivery's
+ * idempotency key. Otherwise the key and the handler's writes could be committed separately: after a deadlock, for
+ * example, the database has dropped the key, and a handler that swallows the error and goes on would commit its
+ * remaining writes without it.
+ *
+ * <p>On the wrapped connection, {@code commit}, {@code close} and {@code setAutoCommit} do nothing. A {@code rollback},
+ * or SQL that would end the transaction or change the database, fails the attempt. The caller runs {@link #lend}, the
+ * handler, {@link #end} and {@link #checkHoldsKey}, and then commits.
  *
  * <p>For the gateway and {@link TestDelivery}. Handlers do not need this class.
  */
@@ -96,7 +101,10 @@ public final class TransactionGuard {
         }
     }
 
-    /** A stored procedure, several statements in one text, or the driver's own API can commit unseen. */
+    /**
+     * Whether the handler has run something that can commit unseen: a stored procedure, several statements in one text,
+     * or the driver's own API. If it has, a rollback does not prove that the attempt had no effect.
+     */
     public boolean mayHaveCommitted() {
         return hasRunUnchecked;
     }

@@ -7,7 +7,11 @@ import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.util.Optional;
 
-/** The server's counters of one session's writes. They include writes that were rolled back, and need no grant. */
+/**
+ * A reading of the database server's counters of one session's writes. {@link SeparateWrites} compares two readings to
+ * learn whether the shop's code has inserted or changed rows in between, without seeing its SQL. The counters include
+ * writes that were rolled back, and reading them needs no grant.
+ */
 final class WriteCounts {
     private static final String MYSQL = "SHOW SESSION STATUS WHERE Variable_name IN ('Com_insert', 'Com_insert_select',"
             + " 'Com_replace', 'Com_replace_select', 'Com_update', 'Com_update_multi', 'Com_delete',"
@@ -16,9 +20,11 @@ final class WriteCounts {
             + " COALESCE(SUM(n_tup_upd + n_tup_del), 0) FROM pg_stat_xact_user_tables";
 
     private final long inserts;
-    /** In MySQL, also the statements that failed or matched no row. */
+
+    /** Inserts, updates and deletes. MySQL counts statements, including those that failed or matched no row. */
     private final long writes;
-    /** In MySQL, also those of a query's temporary table. */
+
+    /** Updated and deleted rows. MySQL also counts the rows of a query's temporary table. */
     private final long changedRows;
 
     private WriteCounts(long inserts, long writes, long changedRows) {
@@ -79,6 +85,7 @@ final class WriteCounts {
         return writes > before.writes;
     }
 
+    /** Changed rows count only beside a write, since in MySQL a mere query can raise their number. */
     SeparateWrites.Kind kindSince(WriteCounts before) {
         if (hasWrittenSince(before) && changedRows > before.changedRows) {
             return SeparateWrites.Kind.CHANGED;

@@ -10,7 +10,11 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
-/** An {@link OrderBalance} method. */
+/**
+ * The application's method with {@link OrderBalance}, which returns the money that the shop has booked for an order.
+ * Tallygate asks for that amount at a receiver's path, and compares it with its ledger. This record checks the method's
+ * signature at startup, finds the receivers that it answers for, and calls it.
+ */
 record BalanceMethod(BeanMethod<OrderBalance> target) {
     BalanceMethod {
         Method method = target.method();
@@ -46,6 +50,10 @@ record BalanceMethod(BeanMethod<OrderBalance> target) {
         return byPath;
     }
 
+    /**
+     * The paths that the annotation names. Without any, the path of the only receiver in the same bean, or, if that
+     * bean has none, of the application's only receiver. Any other case fails the startup.
+     */
     private List<String> paths(List<BeanMethod<PaymentReceiver>> receivers) {
         List<String> all = pathsOf(receivers);
         if (all.isEmpty()) {

@@ -12,7 +12,14 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.util.ClassUtils;
 
-/** The application's data sources, their transaction managers and their users. It creates no lazy bean. */
+/**
+ * Finds the beans through which the application can write to a database: its data sources, their transaction managers,
+ * and the templates, mappers and entity managers that use them. It creates no lazy bean.
+ *
+ * <p>The starter needs them to decide whether a failed call of the shop's code may be retried. A write to another data
+ * source, or in another transaction, survives the rollback of the idempotency key, so a retry could book twice.
+ * {@link TransactionWatch} therefore watches all of them during each call.
+ */
 final class DatabaseBeans {
     private static final ClassLoader LOADER = DatabaseBeans.class.getClassLoader();
     private static final boolean HAS_LISTENERS =
@@ -46,7 +53,7 @@ final class DatabaseBeans {
                 .map(type::cast);
     }
 
-    /** Leaves out the proxies that only pass on the transaction of another. */
+    /** The data sources to watch. Leaves out the proxies that only pass on another data source's transaction. */
     List<DataSource> dataSources() {
         Stream<Object> managed = created(managerNames, PlatformTransactionManager.class)
                 .filter(ResourceTransactionManager.class::isInstance)
@@ -57,14 +64,20 @@ final class DatabaseBeans {
                 .toList();
     }
 
-    /** Without it, as before Spring Boot 3.2, every other transaction counts as a write. */
+    /**
+     * Has the managers report each new transaction, so that its writes can be measured. Before Spring Boot 3.2 they
+     * cannot, and every transaction besides the key's counts as a write.
+     */
     void listenToManagers() {
         if (HAS_LISTENERS) {
             created(managerNames, PlatformTransactionManager.class).forEach(BeginListener::addTo);
         }
     }
 
-    /** Whether a template, a mapper or an entity manager writes to this data source itself. */
+    /**
+     * Whether a template, a mapper or an entity manager writes to this data source directly. If none does, and a
+     * receiver or saga participant names its transaction manager, the starter logs a warning at startup.
+     */
     boolean isUsed(DataSource source) {
         return USERS.entrySet().stream()
                 .filter(user -> ClassUtils.isPresent(user.getKey(), LOADER))

@@ -16,7 +16,15 @@ import tallygate.callback.participant.Guarded;
 import tallygate.callback.receiver.BookedApartException;
 import tallygate.callback.receiver.FinalFailure;
 
-/** Serves one {@link SagaParticipant} behind the guard table. */
+/**
+ * Answers a saga's HTTP requests to one {@link SagaParticipant}: a step's action, or its compensation. The shop's code
+ * runs in the transaction in which {@link Guard} records the request, so a repeated request gets the stored result
+ * instead of running again. A refused action gets 409.
+ *
+ * <p>If the code fails after it may have committed work in another transaction ({@link BookedApartException}), the
+ * request stays recorded as <em>begun</em>. Automatic retries then fail without running the code, and only an
+ * operator's retry runs it again.
+ */
 final class ParticipantEndpoint {
     private static final Log log = LogFactory.getLog(ParticipantEndpoint.class);
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -73,7 +81,7 @@ final class ParticipantEndpoint {
         }
     }
 
-    /** A request that may have written apart is left begun in the guard table, so that only an operator repeats it. */
+    /** Runs the work in a transaction. If it fails after a write elsewhere, records the request as begun. */
     private <T> T run(Attempt attempt, Transactions.Work<T> work) {
         try {
             try {
@@ -146,7 +154,7 @@ final class ParticipantEndpoint {
         return new Guarded.Refused(reason);
     }
 
-    /** A compensation has a row of its own too, which says whether it was left begun. */
+    /** Undoes the action if it took effect. The compensation has a guard row of its own, which can be begun too. */
     private Response compensate(Connection connection, TransactionStatus status, SagaRequest request, Attempt attempt)
             throws SQLException {
         if (!(guard.forward(connection, attempt.requestId()) instanceof Guarded.Go)) {

@@ -15,7 +15,15 @@ import tallygate.callback.receiver.FinalFailure;
 import tallygate.callback.receiver.Receiver;
 import tallygate.callback.receiver.WebhookSecret;
 
-/** Serves one {@link PaymentReceiver} method, and its {@link OrderBalance} method if it has one. */
+/**
+ * Answers Tallygate's signed requests to the path of one {@link PaymentReceiver} method. A request is a delivery, or a
+ * <em>probe</em> that asks which deliveries are booked and, if there is an {@link OrderBalance} method, for the
+ * balances of their orders.
+ *
+ * <p>A first transaction answers whatever needs no booking. Otherwise a second one stores the idempotency key and calls
+ * the method. A {@link FinalFailure} gets 422, which leaves the delivery to an operator. Any other exception is thrown
+ * on, and Tallygate retries.
+ */
 final class ReceiverEndpoint {
     private static final Log log = LogFactory.getLog(ReceiverEndpoint.class);
 

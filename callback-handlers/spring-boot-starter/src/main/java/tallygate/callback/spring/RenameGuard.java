@@ -6,8 +6,12 @@ import tallygate.callback.receiver.Envelope;
 import tallygate.callback.receiver.ReceiverKeys;
 
 /**
- * Keeps a receiver from booking an event again after its path or the application's name has changed. Its method
- * identifies it across that change.
+ * Keeps a receiver from booking an event again after its path or the application's name has changed. Idempotency keys
+ * are stored under the receiver's name, by default the application's name followed by the path. After a change from
+ * {@code shop/pay} to {@code shop/payments}, a repeated delivery would therefore look new.
+ *
+ * <p>The receiver's Java method identifies it across that change. If that method has had another name, the annotation
+ * sets none, and the key is stored only under another name, the delivery fails for an operator.
  */
 final class RenameGuard {
     private final BeanMethod<PaymentReceiver> booking;

@@ -18,8 +18,13 @@ import tallygate.callback.receiver.SeparateWrites;
 import tallygate.callback.receiver.SeparateWrites.Kind;
 
 /**
- * Reports what a thread commits apart from the key's transaction: on other data sources, and in the transactions that
- * suspend it. Each of those gets a watch of its own. What Spring shows but cannot be measured counts as a write.
+ * Reports what the shop's code commits outside the transaction that stores the idempotency key. Such a write survives a
+ * rollback, so {@link WatchedCall} may have to forbid a retry.
+ *
+ * <p>One watch belongs to one Spring transaction. It binds a {@link WatchedConnection} for each other data source. A
+ * transaction that suspends the watched one, as with {@code REQUIRES_NEW}, gets a watch of its own, which reports that
+ * transaction's writes unless it is rolled back. Where Spring shows such activity but its writes cannot be measured,
+ * the watch reports {@code ADDED}.
  */
 final class TransactionWatch implements TransactionSynchronization {
     private static final ThreadLocal<@Nullable TransactionWatch> SUSPENDED = new ThreadLocal<>();
@@ -33,7 +38,10 @@ final class TransactionWatch implements TransactionSynchronization {
     private List<ConnectionHolder> known = List.of();
     private Runnable flush = () -> {};
     private Kind pending = Kind.NONE;
+
+    /** Whether {@link #onBegin} has seen why this transaction was suspended. If not, a write is assumed. */
     private boolean isSuspensionExplained;
+
     private boolean isCommitting;
     private boolean isCommitted;
 
@@ -49,7 +57,11 @@ final class TransactionWatch implements TransactionSynchronization {
         return watch;
     }
 
-    /** @param transaction null if it could not begin */
+    /**
+     * Starts watching a new transaction, if it has suspended a watched one on this thread.
+     *
+     * @param transaction null if it could not begin
+     */
     static void onBegin(@Nullable TransactionStatus transaction, boolean isReadOnly) {
         TransactionWatch outer = SUSPENDED.get();
         if (outer == null || (transaction != null && !TransactionSynchronizationManager.isSynchronizationActive())) {

@@ -10,7 +10,12 @@ import org.springframework.transaction.TransactionStatus;
 import tallygate.callback.receiver.BookedApartException;
 import tallygate.callback.receiver.SeparateWrites;
 
-/** One call of the user's code. A failure becomes a {@link BookedApartException} if a retry could book twice. */
+/**
+ * Runs one call of the shop's code, and watches for writes that it commits outside the transaction of the idempotency
+ * key. Example: the code updates an order in a {@code REQUIRES_NEW} transaction and then throws. The key is rolled back
+ * but the update stays, so a retry would book twice. Such a failure becomes a {@link BookedApartException}, which
+ * leaves the retry to an operator. Other failures are thrown unchanged.
+ */
 final class WatchedCall {
     private final List<DataSource> dataSources;
     private @Nullable SeparateWrites writes;
@@ -20,7 +25,10 @@ final class WatchedCall {
         this.dataSources = dataSources;
     }
 
-    /** @param code returns false if the order is not known yet */
+    /**
+     * @param code returns false if the order is not known yet
+     * @return what the code has returned
+     */
     boolean run(Connection connection, TransactionStatus transaction, Supplier<Boolean> code) throws SQLException {
         var separate = new SeparateWrites(connection);
         var ofKey = TransactionWatch.ofKey(dataSources, separate::add);
@@ -61,7 +69,7 @@ final class WatchedCall {
         }
     }
 
-    /** For a failure of the transaction after the call, such as at its commit. */
+    /** Call if the transaction fails after {@link #run}, as at its commit. Returns normally if a retry is safe. */
     void throwIfBookedApart(Throwable failure) {
         if (failure instanceof BookedApartException known) {
             throw known;

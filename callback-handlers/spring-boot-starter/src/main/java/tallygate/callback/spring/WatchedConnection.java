@@ -20,8 +20,13 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import tallygate.callback.receiver.SeparateWrites.Kind;
 
 /**
- * The connection to another data source, which reports its writes. Spring binds such a connection to the thread at its
- * first use in a transaction. This one is bound beforehand, and opened at its first use.
+ * Tells {@link TransactionWatch} what the shop's code writes to a data source other than that of the idempotency key.
+ * Such a write is not rolled back with the key, so a retry could repeat it. Each executed statement is judged by its
+ * SQL: a read is not reported, an update, delete or upsert is {@code CHANGED} unless it matched no row, and anything
+ * else is {@code ADDED}.
+ *
+ * <p>Spring normally binds such a connection to the thread at its first use in a transaction. This handle is bound
+ * beforehand, so that the code gets the watched connection, and opens that connection at its first use.
  */
 final class WatchedConnection implements ConnectionHandle {
     private static final String START = "(?is)(?:[\\s(]++|/\\*.*?\\*/|(?:--|#)[^\\n]*+)*+";

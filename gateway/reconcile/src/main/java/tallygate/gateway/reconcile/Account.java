@@ -46,9 +46,9 @@ public record Account(
      * Matching and recovery settings.
      *
      * @param orderPrefix the prefix of this shop's order numbers; may be empty
-     * @param poolBills how many statements may lack a task before it becomes a discrepancy
-     * @param recoveredMax per run, so that a wrong file cannot start thousands of tasks
-     * @param openedMax discrepancies per run
+     * @param poolBills how many daily statements may lack a booked movement before a discrepancy is opened for it
+     * @param recoveredMax the most rows that one run recovers, so that a wrong file cannot start thousands of tasks
+     * @param openedMax the most discrepancies that one run opens
      * @param fees empty if fees are not checked
      */
     public record Rules(
@@ -78,7 +78,10 @@ public record Account(
         }
     }
 
-    /** This account with its fund statement format, if the provider has one. */
+    /**
+     * This account with the format of its fund statement, which lists the changes of the merchant's balance. Empty
+     * unless the provider issues one, as WeChat Pay and Alipay do.
+     */
     public Optional<Account> fund() {
         return format.fund()
                 .map(fund -> new Account(source, fund, zone, merchants, rules, endpoints, options, journal));

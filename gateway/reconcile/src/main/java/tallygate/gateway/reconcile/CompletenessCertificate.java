@@ -23,8 +23,13 @@ import tallygate.gateway.text.SentenceJson;
 import tallygate.signature.HashAlgorithm;
 
 /**
- * The result of reconciling one endpoint's day. It has no timestamp, so the same facts give the same bytes.
+ * The stored result of reconciling one endpoint's day, as a JSON document: the counts of its events, the account's sums
+ * in the ledger and in the statement, and the reasons why the day is not complete. It has no timestamp, so the same
+ * facts give the same bytes.
  *
+ * @param source the account's name
+ * @param isComplete the day has ended and a statement covers it, all rows and tasks are settled, the sums agree, no
+ *     booking is missing from the statements, and no discrepancy is open
  * @param digest SHA-256 of the JSON in hex
  */
 public record CompletenessCertificate(
@@ -148,6 +153,7 @@ public record CompletenessCertificate(
 
     /** Sums cover the whole account, as its statement does. */
     private static void sums(ArrayNode to, DayTotals totals, Outstanding outstanding) {
+        // Each pair holds the ledger's sum and then the statement's.
         Map<String, long[]> byKind = new TreeMap<>();
         // A booking counts on the day whose statement lists it, and on its own day while none does.
         Stream.concat(totals.listed().stream(), outstanding.unlistedSums().stream())
@@ -185,6 +191,7 @@ public record CompletenessCertificate(
         }
     }
 
+    /** The reasons why the day is not complete; empty if it is complete. */
     private static List<Sentence> open(
             List<DayTotals.TaskTotal> own, JsonNode sums, DayTotals totals, Outstanding outstanding) {
         List<Sentence> open = new ArrayList<>();

@@ -7,9 +7,12 @@ import java.util.TreeMap;
 import tallygate.gateway.reconcile.statement.RowKind;
 
 /**
- * The totals of one account and day.
+ * What the database holds for one account and statement day, summed for a {@link CompletenessCertificate}.
  *
- * @param listed what is booked and delivered for the day's rows, on whichever day it was booked
+ * @param tasks the counts of the day's tasks, by endpoint and state
+ * @param rows the statement's side: its rows by kind, currency and match result
+ * @param listed the ledger's side: what is booked and delivered for those rows, on whichever day it was booked
+ * @param files where the rows of each imported file went
  * @param unfinished names of files whose import has not ended
  * @param isCovered a statement shows the whole day
  */

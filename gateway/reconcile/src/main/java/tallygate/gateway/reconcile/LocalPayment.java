@@ -11,15 +11,18 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * What the gateway has booked for one effect, or a task without an effect.
+ * The gateway's side of a comparison with a statement row: one movement that it has booked, such as a payment or a
+ * refund, with the state of its delivery. It can also stand for a task whose event has no effect key.
  *
- * @param id the task by which statement rows remember it; that task may have expired
+ * @param id the task whose id is stored with a matching statement row; retention may have deleted that task
  * @param endpoint empty once the task has expired
- * @param effect the effect key without the account; may be empty
+ * @param bizId the order number
+ * @param effect the effect key without the account, such as {@code refunded:re_1}; may be empty
+ * @param transaction the provider's id
  * @param status of its delivery
  * @param isVoided the ledger has taken the effect back, or an operator has voided its event
- * @param staysVoided the void is of the movement, so that no other event can book it
- * @param occurredAt the time of its entry
+ * @param staysVoided the void covers the movement and not only one event, so that no other event can book it
+ * @param occurredAt the time of its ledger entry; empty if it has none
  */
 public record LocalPayment(
         TaskId id,
@@ -114,7 +117,7 @@ public record LocalPayment(
                 evidence);
     }
 
-    /** Whether it moved money. */
+    /** Whether it moved money, so that a statement must have a row for it. */
     public boolean mustBeListed() {
         return sign() != 0 && !amountMinor.equals(OptionalLong.of(0));
     }

@@ -6,11 +6,12 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
- * What the account's other statement rows say about a row. Amounts are minor units.
+ * What the account's other statement rows, of any day, say about one row. Matching uses this to find contradictions,
+ * double payments and excess refunds. Amounts are minor units.
  *
- * @param otherAmount the amount of another row for the same movement
- * @param firstPayment the order's first payment that was not reversed, of the same billing period for a subscription;
- *     may be empty
+ * @param otherAmount the amount of another row for the same movement, which contradicts this row; usually empty
+ * @param firstPayment the id of the order's first payment that was not reversed, of the same billing period for a
+ *     subscription; may be empty
  * @param paidMinor the amount of a refund's payment
  * @param refundedMinor all refunds of the row's payment, including this row
  */
@@ -19,6 +20,7 @@ public record RelatedMovements(
     /**
      * Other movements of the same payment or order.
      *
+     * @param notCapturedMinor the part of this row's authorised amount that was released instead of captured
      * @param capturedMinor the sum of its partial captures, or 0
      * @param orderPayments the order's payments in this currency that were not reversed
      * @param earlierPayments those before this one, oldest first, in any currency; for a subscription, of its period

@@ -10,9 +10,14 @@ import tallygate.gateway.reconcile.statement.Settlement;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
 /**
- * Statement rows of one day that agree in kind, result, currencies, payout and direction, with their sums.
+ * The sums of a day's statement rows that agree in kind, match result, currencies, payout and direction. Period
+ * reports, balances and payouts are computed from these groups instead of from single rows.
  *
- * @param result of the last run; empty before the first
+ * <p>A group has two sides, which may differ in currency. For a payment of 50.00 with a fee of 1.50, the payer's side
+ * is an {@link #amount} of 50.00. The merchant's balance has {@link #settled} 50.00, {@link #fees} 1.50 and
+ * {@link #net} 48.50.
+ *
+ * @param result the code of the {@link MatchResult} from the last run; empty before the first
  * @param bookedDay the day of their ledger entries, if that is another day
  */
 public record RowGroup(

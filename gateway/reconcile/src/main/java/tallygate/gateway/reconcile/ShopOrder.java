@@ -8,8 +8,11 @@ import tallygate.gateway.reconcile.statement.OrderRow;
 import tallygate.signature.LetterCase;
 
 /**
- * An order as reported by the shop. Times are by the shop's clock.
+ * What the shop says about one of its orders, through the API or in an imported order list. Reconciliation compares the
+ * order's payments with it, to find those that are late, short or one too many. Times are by the shop's clock.
  *
+ * @param due the order's total, if the shop has given it with a currency
+ * @param totalWithoutCurrency the total from a list that names no currency; it is read in the payment's currency
  * @param listedUntil the end of the last day of the stored list that has it; empty for a report through the API
  */
 public record ShopOrder(
@@ -41,12 +44,18 @@ public record ShopOrder(
                 .filter(total -> total.currency().equals(currency));
     }
 
-    /** Whether the total is known in this currency, and covers this much money. Such payments are parts, and no double. */
+    /**
+     * Whether the total is known in this currency, and is at least this amount. Several payments within the total are
+     * instalments, not a double payment.
+     */
     public boolean wants(long minor, String currency) {
         return dueIn(currency).filter(total -> minor <= total.amountMinor()).isPresent();
     }
 
-    /** Why the order takes no payment that was made at this time. */
+    /**
+     * The discrepancy to open for a payment of this time, because the order has failed or was closed. Empty if the
+     * order takes the payment. A closed order without a closing time takes none.
+     */
     public Optional<DiscrepancyKind> refusal(Instant paidAt) {
         return switch (state) {
             case CLOSED ->
@@ -57,7 +66,7 @@ public record ShopOrder(
         };
     }
 
-    /** An imported list opens no order. */
+    /** Whether the shop has reported the order as open through the API. An imported list does not count. */
     public boolean isReportedOpen() {
         return state == State.OPEN && listedUntil.isEmpty();
     }

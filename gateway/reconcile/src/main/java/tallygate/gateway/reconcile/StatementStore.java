@@ -20,9 +20,16 @@ import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.task.TaskId;
 
-/** Stores statements, match results and certificates. The pool holds the bookings that no statement lists yet. */
+/**
+ * Stores what reconciliation reads and writes: statement files and their rows, each row's match result, and the
+ * certificate that sums up a reconciled day. It also looks up the ledger's side of a row, as a {@link LocalPayment},
+ * and keeps the <em>pool</em>: the booked movements that wait for a statement to list them.
+ *
+ * <p>An import calls {@link #beginImport}, {@link #add} and {@link #finishImport}. An upload of several days is stored
+ * as one file per day. In all methods, {@code source} is the account's name.
+ */
 public interface StatementStore {
-    /** Ends the reference of a movement that two files give different orders. */
+    /** Ends the reference of the discrepancy that is opened if two files give one movement different orders. */
     String OF_TWO_FILES = " files";
 
     /** @param sha256 of the file as uploaded */
@@ -80,11 +87,15 @@ public interface StatementStore {
                     : other.contains(Contents.PAYOUTS);
         }
 
+        /** Whether it lists the changes of the merchant's balance, unlike a trade statement with sales and refunds. */
         public boolean isFund() {
             return format.endsWith("-fund");
         }
 
-        /** Earlier versions took fund rows that share a flow number for known. */
+        /**
+         * Whether importing this fund statement again may add rows. Earlier versions dropped a row as a duplicate if it
+         * shared the provider's flow number with another.
+         */
         public boolean mayLackRows() {
             return isImported && isFund() && rowsKnown > 0;
         }

@@ -10,10 +10,12 @@ import tallygate.gateway.ledger.Money;
 import tallygate.gateway.payment.Purchase;
 
 /**
- * Finds the payments of a reported order that are one too many or came too late, from the ledger alone. The rules are
- * those of {@link ShopOrder}, and the discrepancies those that {@code OrderMatcher} opens once a statement has come.
+ * Finds the payments of an order that are one too many or came too late, from the shop's report of the order and the
+ * ledger alone. Example: the shop reports a total of 50.00 and the ledger has two payments of 50.00, so the second is
+ * {@code paid-twice} until it is refunded. The rules are those of {@link ShopOrder}, and the discrepancies are those
+ * that {@code OrderMatcher} opens once a statement has come.
  *
- * @param purchases oldest first
+ * @param purchases the order's payments in the ledger, oldest first
  */
 public record UnwantedPayments(String order, ShopOrder reported, List<Purchase> purchases) {
     private static final String FOUND_BY = "order report";
@@ -31,7 +33,7 @@ public record UnwantedPayments(String order, ShopOrder reported, List<Purchase> 
         return findings;
     }
 
-    /** Without a total, the payments may be parts. */
+    /** Reports a further payment that takes the order beyond its total. Without a total, it may be an instalment. */
     private Optional<DiscrepancyFinding> excess(Purchase purchase, List<Purchase> kept) {
         String currency = purchase.paid().currency();
         List<Purchase> earlier = kept.stream()
@@ -74,8 +76,10 @@ public record UnwantedPayments(String order, ShopOrder reported, List<Purchase> 
     }
 
     /**
-     * Whether an open discrepancy of the order has ended, given that it is not among the {@link #findings}. A statement
-     * may know payments that the ledger lacks, so its discrepancy ends only if the ledger would have had it too.
+     * Whether to resolve an open discrepancy of the order that is not among the {@link #findings}. One that this check
+     * has opened is resolved, and one of a saga never. A statement may know payments that the ledger lacks, so its
+     * discrepancy is resolved only if the ledger would show it too but for refunds, or if it is about a closed or
+     * failed order that the shop now calls paid.
      */
     public boolean hasEnded(DiscrepancyFinding open) {
         if (open.statement().equals(FOUND_BY)) {
@@ -93,7 +97,7 @@ public record UnwantedPayments(String order, ShopOrder reported, List<Purchase> 
                                 && unrefunded.findings().stream().anyMatch(found -> isSame(found, open))));
     }
 
-    /** Whether this check may open or update the discrepancy. Once another has found it too, that one words it. */
+    /** Whether this check may update the discrepancy. Once another check has found it too, that one sets its text. */
     public static boolean isOwn(DiscrepancyFinding open) {
         return open.statement().equals(FOUND_BY);
     }
@@ -104,7 +108,10 @@ public record UnwantedPayments(String order, ShopOrder reported, List<Purchase> 
                 && one.reference().equals(other.reference());
     }
 
-    /** Whether no statement has found it. One that lacks the order's other payment must not end it. */
+    /**
+     * Whether only this check or a saga has found the discrepancy. A reconciliation run must then not resolve it, since
+     * its statement may lack the order's other payment.
+     */
     public static boolean isOfLedger(DiscrepancyFinding finding) {
         return DiscrepancyKind.of(finding.kind())
                         .filter(DiscrepancyKind.OF_UNWANTED_PAYMENT::contains)

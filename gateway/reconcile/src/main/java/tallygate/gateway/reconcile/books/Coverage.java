@@ -40,12 +40,15 @@ public record Coverage(
         return today.minusDays(2);
     }
 
-    /** Says nothing about earlier days. */
+    /** Whether the latest complete day is no older than {@link #dueDay}. Earlier days may still be incomplete. */
     public boolean isCurrent(LocalDate today) {
         return lastCompleteDay.filter(day -> !day.isBefore(dueDay(today))).isPresent();
     }
 
-    /** How long a payment may stay unreconciled: until the month's end has passed if lost webhooks are found anyway. */
+    /**
+     * How long a payment may stay unreconciled before an alert is raised. If lost webhooks are found anyway, that lasts
+     * until the month's end has passed.
+     */
     public Duration allowance() {
         return Duration.ofDays(detection() == Detection.NONE ? 3 : 40);
     }

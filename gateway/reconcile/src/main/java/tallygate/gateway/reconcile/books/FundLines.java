@@ -31,9 +31,13 @@ import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.reconcile.store.FundStore;
 
 /**
- * The lines that lead from the net of a period's trade bills to that of its fund bills. Rows of both are paired by
- * transaction, and each line sums those that one reason keeps apart. A pair is kept in memory only while it does not
- * add up.
+ * Explains, for a period's report, why WeChat Pay's or Alipay's two daily files have different totals. The <em>trade
+ * bill</em> lists payments and refunds with their fees, and the <em>fund bill</em> lists the changes of the merchant's
+ * balance. The rows of both are paired by the provider's id of the transaction, called {@code business} here. What a
+ * pair leaves over is added to the {@link Settled.FundLine} that names the reason.
+ *
+ * <p>Example: a payment of 88.00 at 23:59 on the period's last day reaches the balance after midnight, so it counts as
+ * {@code IN_TRANSIT} with -88.00. A pair is kept in memory only while it does not add up.
  */
 final class FundLines {
 
@@ -92,7 +96,11 @@ final class FundLines {
         this.hasNextBill = bills.hasFundStatement(period.last().plusDays(1));
     }
 
-    /** @param groups the period's trade rows */
+    /**
+     * Returns the period's figures with the fund lines added.
+     *
+     * @param groups the period's trade rows
+     */
     Settled addTo(Settled settled, List<RowGroup> groups) {
         Map<LocalDate, BigDecimal> nets =
                 groups.stream().collect(Collectors.toMap(RowGroup::day, RowGroup::net, BigDecimal::add));
@@ -189,6 +197,7 @@ final class FundLines {
         }
     }
 
+    /** Forgets the pairs that add up, and counts each due pair that is left on its line. */
     private void conclude(Predicate<Pair> isDue) {
         open.values().removeIf(pair -> pair.amount.signum() == 0);
         open.values().stream().filter(isDue).gather(Gatherers.windowFixed(PAGE)).forEach(pairs -> {
@@ -215,7 +224,11 @@ final class FundLines {
         return pair.isOfSubMerchant && !isSubMerchant;
     }
 
-    /** @param isPairedOnAnotherDay the bills of other days have what it lacks */
+    /**
+     * Chooses the reason why a pair does not add up.
+     *
+     * @param isPairedOnAnotherDay the bills of other days have the rows that the pair lacks
+     */
     private Settled.FundLine line(Pair pair, boolean isPairedOnAnotherDay) {
         if (isPairedOnAnotherDay) {
             return Settled.FundLine.IN_TRANSIT;

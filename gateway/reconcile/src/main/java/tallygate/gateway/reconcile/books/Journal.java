@@ -12,7 +12,12 @@ import tallygate.gateway.reconcile.run.Balance;
 import tallygate.gateway.reconcile.run.Payout;
 import tallygate.gateway.reconcile.statement.Amounts;
 
-/** The lines of {@link Settled} as balanced double entries: one for the period's activity, and one for each payout. */
+/**
+ * Turns a period's {@link Settled} figures into balanced double entries for the merchant's accounting: one entry for
+ * the period's activity, and one for each payout. Example: sales of 100.00 with fees of 3.00 debit the provider balance
+ * with 97.00 and fees with 3.00, and credit sales with 100.00. A payout of 97.00 then debits the bank and credits the
+ * provider balance.
+ */
 public final class Journal {
     /** The account that each line is posted to. The other lines are sums, payouts and fund lines. */
     private static final Map<String, String> ROLES = Map.of(
@@ -48,7 +53,7 @@ public final class Journal {
                 .filter(_ -> more.signum() != 0);
     }
 
-    /** What is unknown is left out. */
+    /** The activity is dated on {@code lastDay}. Figures that the statements do not give in full are left out. */
     public static List<Line> of(Settled settled, LocalDate lastDay) {
         Balance balance = settled.balance();
         List<Line> lines = new ArrayList<>();

@@ -27,7 +27,14 @@ import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
-/** The rows and entries by which a period's statements differ from its ledger. */
+/**
+ * Explains why a period's statement totals differ from its ledger totals, by listing the movements that only one side
+ * has or whose amounts differ. Each item's amount is the statement's less the ledger's. Example: a payment of 50.00 is
+ * booked on 31 May and listed on 1 June, so May gets an item of -50.00, and June one of +50.00.
+ *
+ * <p>Single movements are listed only for the <em>compared</em> days, whose last reconciliation run still describes all
+ * their rows and entries. The other days, and rows from before the account's opening, appear as sums.
+ */
 final class LedgerDifferences {
 
     private static final int POOL_MAX = 10_000;
@@ -64,7 +71,7 @@ final class LedgerDifferences {
                 .collect(Collectors.toSet());
     }
 
-    /** So many single items, then sums by reason. */
+    /** Returns at most {@code limit} single items, followed by sums by reason for everything else. */
     List<InTransit> list(int limit) {
         for (RowGroup group : reports.store().groups(account.source(), period)) {
             if (isOfLedger(group) && !isSingle(group)) {
@@ -118,6 +125,7 @@ final class LedgerDifferences {
         return day.isPresent() && !compared.contains(day.get());
     }
 
+    /** The rows of compared days that differ from their entry, have none, or have it on a day that is not compared. */
     private Stream<InTransit> listed() {
         return reports.rows(
                         account,
@@ -164,6 +172,7 @@ final class LedgerDifferences {
                         item(stored, -ours.minor(), ours.currency(), reason));
     }
 
+    /** The entries of compared days whose row is on a day that is not compared. */
     private Stream<InTransit> listedOnOtherDays() {
         return reports.rows(
                         account,
@@ -179,6 +188,7 @@ final class LedgerDifferences {
                 });
     }
 
+    /** The entries of compared days that no statement lists yet. */
     private Stream<InTransit> unlisted() {
         return statements.pooled(account.source(), POOL_MAX).stream()
                 .filter(one -> compared.contains(one.day()))

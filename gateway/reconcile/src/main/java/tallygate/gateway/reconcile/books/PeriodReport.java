@@ -20,12 +20,16 @@ import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.store.ReportStore;
 
 /**
- * An account's period at a glance.
+ * The finance report of one account and period, such as a month: whether each day is reconciled, and the ledger's sums
+ * beside the statements'. A user can <em>close</em> the period, which stores its {@link #totals}. {@link #changes} then
+ * shows what has changed since.
  *
+ * @param settled for each currency of the provider balance, the way from its opening to its closing amount
  * @param currencies the ledger beside the statement, in the payers' currencies
  * @param payouts those that are dated in the period
- * @param accepted the differences that users have accepted
- * @param isLedgerComplete false while the history of an earlier version is being entered
+ * @param accepted the discrepancies that users have resolved by hand, which leaves their difference standing
+ * @param isLedgerComplete false while the tasks of an earlier version are being entered into the ledger
+ * @param closing the stored totals, if the period has been closed
  */
 public record PeriodReport(
         Account account,

@@ -51,7 +51,13 @@ import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.store.ReportStore;
 
-/** Puts the ledger, the statements and the results of an account's period side by side. */
+/**
+ * Builds the {@link PeriodReport} of an account from the ledger, the imported statements and the stored results of
+ * reconciliation runs, and reads the entries and rows behind its figures. It matches no rows itself.
+ *
+ * <p>WeChat Pay and Alipay issue two statements: a <em>trade bill</em> with payments and refunds, and a <em>fund
+ * bill</em> with the changes of the merchant's balance.
+ */
 public final class PeriodReports {
     private static final int PAGE = 1000;
     private static final int NAMED_ORDERS_MAX = 5;
@@ -68,7 +74,7 @@ public final class PeriodReports {
         this.ledger = ledger;
     }
 
-    /** Writes before it reads: it gives new discrepancies their day, and has changed files summed again. */
+    /** Builds the report. This writes too: it gives new discrepancies their day, and sums changed files again. */
     public PeriodReport refresh(Account account, Period period) {
         stores.reports().dateDiscrepancies(account.source(), account::dayOf);
         Map<LocalDate, Long> open = stores.reports().openDiscrepancies(account.source(), period);
@@ -105,7 +111,10 @@ public final class PeriodReports {
                 closing);
     }
 
-    /** What was accepted is no difference once the ledger has the missing money, or has voided the unlisted entry. */
+    /**
+     * The differences that users have accepted by resolving their discrepancy. One is left out once the ledger has the
+     * missing money, or has voided the entry that no statement listed.
+     */
     private List<DiscrepancyRow> accepted(Account account, Period period) {
         List<DiscrepancyRow> accepted = stores.reports().accepted(account.source(), period).stream()
                 .filter(row -> !QUESTIONS.contains(row.finding().kind()))
@@ -179,6 +188,7 @@ public final class PeriodReports {
                                 || (areListed && payout.record().day().isEmpty()));
     }
 
+    /** Sums the rows for each currency of the provider balance, and marks the figures that are not known in full. */
     private static List<Settled> settled(Balances balances, List<RowGroup> groups, Set<Category> unlisted) {
         Map<String, Map<Category, BigDecimal>> sums = new TreeMap<>();
         Set<String> withoutFees = new HashSet<>();
@@ -343,7 +353,7 @@ public final class PeriodReports {
         return new PeriodReport.Day(day.day(), day.status(), day.openDiscrepancies(), reasons);
     }
 
-    /** For figures that are to be kept: reads the entries, where {@link #refresh} relies on their stored sums. */
+    /** Call before figures are kept. It reads the ledger's entries, where {@link #refresh} uses their stored sums. */
     public void checkSums(Account account, Period period) {
         ledger.checkSums(times(account, period));
     }

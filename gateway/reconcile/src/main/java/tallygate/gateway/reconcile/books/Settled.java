@@ -16,11 +16,15 @@ import tallygate.gateway.reconcile.statement.StatedBalance;
 import tallygate.gateway.reconcile.store.ReportStore;
 
 /**
- * What a period did to the balance in one currency, after conversion. Amounts are signed major units.
+ * One currency's part of a period report: how the merchant's balance at the provider went from its opening to its
+ * closing amount. For example: opening 10.00, collected 100.00, fees -3.00, payouts -90.00, closing 17.00. Amounts are
+ * signed major units, after currency conversion.
+ *
+ * <p>WeChat Pay and Alipay list sales in a <em>trade bill</em>, and the changes of the balance in a <em>fund bill</em>.
  *
  * @param sums by figure, without payouts
  * @param unknown the figures that the imported files do not give in full
- * @param fundLines what the fund bills have beyond the net
+ * @param fundLines by reason, how far the fund bills differ from the trade bills' net; empty without fund bills
  * @param fundItems the transactions that are in transit, or only in a fund bill
  */
 public record Settled(
@@ -38,7 +42,9 @@ public record Settled(
         FUND_ONLY,
         /** The two bills list it in different periods. */
         IN_TRANSIT,
+        /** Sales of sub-merchants, whose money goes to their own balances. */
         SUB_MERCHANTS,
+        /** Fees that the provider takes from a separate account. */
         FEE_ACCOUNT,
         /** Rounded fees, and transactions with a discrepancy. */
         FUND_DIFFERENCES;

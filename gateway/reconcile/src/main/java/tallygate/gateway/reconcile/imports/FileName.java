@@ -13,15 +13,19 @@ import tallygate.gateway.reconcile.statement.Contents;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.signature.LetterCase;
 
-/** What the name of a download says about it. */
+/**
+ * Reads what a provider puts into the name of a statement file: its period, its time zone and the kind of report. A
+ * name that contains {@code 2026-05-01_to_2026-05-31_UTC}, for example, stands for May in UTC.
+ */
 record FileName(String name) {
     private static final Pattern PERIOD = Pattern.compile(
             "(?<!\\d)(20\\d\\d-?\\d\\d-?\\d\\d)([ _-]to[ _-]|__|[_~-])(20\\d\\d-?\\d\\d-?\\d\\d)(?!\\d)");
     private static final Pattern ZONE = Pattern.compile(PERIOD + "_([A-Za-z][A-Za-z_-]*)");
 
     /**
-     * Stripe and WeChat Pay state the period. If all rows are of one day, two dates count as a period only with "to"
-     * between them, because the second may be the date of the download.
+     * The period in the name, as Stripe and WeChat Pay state it; empty if a row lies more than a day outside it. If all
+     * rows are of one day, two dates count as a period only with "to" or two underscores between them, because the
+     * second may be the date of the download.
      */
     Optional<Period> period(SortedSet<LocalDate> rowDays) {
         Matcher dates = PERIOD.matcher(name);
@@ -52,7 +56,10 @@ record FileName(String name) {
                         .map(ZoneId::of);
     }
 
-    /** Stripe's itemized reports can have the same columns, whatever selects their rows. */
+    /**
+     * Corrects what the header suggests. Stripe's itemized reports can have the same columns whether they list a range
+     * of time or the rows of payouts, so the report's title in the name decides.
+     */
     Set<Contents> contents(Set<Contents> byHeader) {
         String words = LetterCase.lower(name).replaceAll("[^a-z]", "");
         boolean isOneReport =

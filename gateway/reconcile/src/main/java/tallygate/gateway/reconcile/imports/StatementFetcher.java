@@ -29,8 +29,12 @@ import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.reconcile.statement.Period;
 
 /**
- * Downloads, imports and reconciles statements. The queue is stored, so any node can continue it. The original files
- * are kept.
+ * Downloads statements from the providers' APIs, imports them and reconciles their days. Each {@link #round} queues the
+ * recent days that lack a statement, and makes one download that is due. A failed download is retried with growing
+ * pauses. The queue is stored, so any node can continue it. A downloaded file is deleted after the import.
+ *
+ * <p>A <em>supplement</em> is a further report of the same day, such as its payouts or the changes of the balance. Each
+ * is queued once the previous report has been reconciled.
  */
 public final class StatementFetcher {
     private static final Logger log = LoggerFactory.getLogger(StatementFetcher.class);
@@ -44,7 +48,7 @@ public final class StatementFetcher {
     /** A statement that does not exist so long after its day's end stands for an empty day. */
     private static final Duration EMPTY_AFTER = Duration.ofDays(2);
 
-    /** It may only be late, so it is asked for until then. */
+    /** The statement of a day that seems empty may only be late, so it is asked for until this long after the day. */
     private static final Duration EMPTY_ASKED_FOR = Duration.ofDays(7);
 
     private static final String PRESUMED_EMPTY = "presumed-empty";
@@ -255,6 +259,7 @@ public final class StatementFetcher {
         return !tools.clock().instant().isBefore(account.day(day).to().plus(sinceItsEnd));
     }
 
+    /** Reconciles the day as one without movements, once, and keeps asking in case its statement is only late. */
     private void presumeEmptyDay(Feed feed, Leased leased, Sentence why) throws InterruptedException {
         Item item = leased.item();
         if (!leased.resumeToken().equals(PRESUMED_EMPTY)) {
@@ -286,6 +291,9 @@ public final class StatementFetcher {
                 .ifPresent(next -> queue.enqueueNow(new Item(item.source(), item.day(), next)));
     }
 
+    /**
+     * @param isOurs the fault is on the gateway's side, such as rejected credentials, so no retries precede the alert
+     */
     private void failed(Feed feed, Leased leased, Sentence why, boolean isOurs, Duration notBefore) {
         Item item = leased.item();
         log.warn("account={} day={} statement download failed and will be retried: {}", item.source(), item.day(), why);

@@ -27,8 +27,12 @@ import tallygate.gateway.task.intake.MissedWebhook;
 import tallygate.gateway.task.routing.OpeningFacts;
 
 /**
- * Compares a provider's event list with the stored events and recovers the missing ones. The checkpoint advances only
- * after a whole time range is compared, and repeating a range is harmless.
+ * Finds lost webhooks: compares a provider's event list with the stored events, and recovers the missing ones. Each
+ * account has a <em>checkpoint</em>, up to which its list has been compared. A check at 12:00 with a checkpoint of
+ * 11:45 reads from 09:45, since events can be listed late, to 11:55, since newer webhooks may still arrive.
+ *
+ * <p>The checkpoint advances only after a whole time range is compared, and repeating a range is harmless. The check
+ * never reaches back before the account's opening; {@link SkippedEventCheck} covers that time.
  */
 public final class GapCheck {
     /** Events can appear in the list late. */
@@ -81,6 +85,7 @@ public final class GapCheck {
         record Skipped(String why) implements Checked {}
     }
 
+    /** The provider's list of the account's webhook subscriptions, and when it was read. */
     private record Listing(Webhooks webhooks, Instant at) {}
 
     private final Map<String, Listing> listings = new ConcurrentHashMap<>();
@@ -160,6 +165,7 @@ public final class GapCheck {
                 .orElse(checked);
     }
 
+    /** Recovers the missing events since the checkpoint, and moves the checkpoint if the whole range could be read. */
     private Checked advance(
             String source,
             Account.Target target,
@@ -194,7 +200,10 @@ public final class GapCheck {
         return checked;
     }
 
-    /** The shop gets the provider's events itself until a live webhook has arrived here, or the provider lists our URL. */
+    /**
+     * Whether the provider still sends its webhooks straight to the shop, so that nothing may be recovered. That ends
+     * once a live webhook has arrived here, or the provider lists the gateway's URL.
+     */
     private boolean awaitsSwitch(String source, Account.Target target, EventList list) throws InterruptedException {
         if (!store.opening(source, target.routing()).awaitsSwitch()) {
             return false;
@@ -206,7 +215,10 @@ public final class GapCheck {
         return false;
     }
 
-    /** The check until five minutes after the opening, which recovers nothing. {@link SkippedEventCheck} reads the list once it can. */
+    /**
+     * Stands in for the comparison until five minutes after the opening. It recovers nothing, and only tests that the
+     * list can be read, unless {@link SkippedEventCheck} is about to read it anyway.
+     */
     private Checked testCredentials(String source, Account.Target target, EventList list, Instant now)
             throws InterruptedException {
         store.confirm(source, Instant.EPOCH);

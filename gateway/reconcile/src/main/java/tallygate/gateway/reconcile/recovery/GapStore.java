@@ -10,7 +10,12 @@ import tallygate.gateway.forwarding.RelatedTask;
 import tallygate.gateway.task.routing.AccountOpenings;
 import tallygate.gateway.task.routing.EventRouting;
 
-/** Checkpoints of the comparison between providers' event lists and stored events. */
+/**
+ * The database side of {@link GapCheck}, which finds lost webhooks by comparing a provider's event list with the stored
+ * events. It keeps each account's <em>checkpoint</em>, the time up to which the list has been compared, and looks up
+ * stored events. A node calls {@link #lease}, compares, and then calls {@link #confirm} or {@link #release}. In all
+ * methods, {@code source} is the account's name.
+ */
 public interface GapStore extends AccountOpenings {
     /**
      * An account's checkpoint.
@@ -40,7 +45,7 @@ public interface GapStore extends AccountOpenings {
     /** The stored opening, even if the configuration states another. */
     Instant openedAt(String account, List<String> formerNames);
 
-    /** What the task's route has about the same object, payment or order. */
+    /** The route's stored tasks about the same object, payment or order, which may make a recovered event outdated. */
     List<RelatedTask> related(EventRouting.Routed task);
 
     /** Ends the lease, whoever holds it. */

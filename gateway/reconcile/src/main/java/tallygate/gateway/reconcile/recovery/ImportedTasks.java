@@ -9,7 +9,8 @@ import tallygate.gateway.jdbc.Params;
 import tallygate.gateway.jdbc.Transactor;
 
 /**
- * The tasks that were imported from an earlier system. They have no effect keys, so only their order shows what they
+ * Keeps recovery from delivering money that the shop's earlier callback system has booked already. That system's tasks
+ * were imported into {@code async_task} without an endpoint or effect keys, so only their order number shows what they
  * booked.
  */
 public final class ImportedTasks {
@@ -28,7 +29,11 @@ public final class ImportedTasks {
         this.transactor = transactor;
     }
 
-    /** Whether that system may have booked a movement of this time. */
+    /**
+     * Whether the earlier system may have booked the event, so that only an operator may have it delivered. That is so
+     * if an imported task's order number is among the event's first three ids, and the task was created no earlier than
+     * a day before the movement. For an event without an order number, any imported task of that age suffices.
+     */
     public boolean mayHaveBooked(String source, PaymentEvent event, Instant occurredAt) {
         List<String> ids = Stream.of(
                         event.bizId(), event.providerTxnId(), event.facts().paymentId(), event.eventId())

@@ -65,7 +65,10 @@ public record Inquiry(
                 Optional.of(local.id()));
     }
 
-    /** Whether this is about a refund that the response does not mention, which makes the response inconclusive. */
+    /**
+     * Whether a statement or the ledger has this refund but the provider's response does not mention it. The response
+     * is then inconclusive, and the inquiry is repeated.
+     */
     boolean isRefundMissingFrom(List<PaymentEvent> events) {
         boolean isBooked = reason == Reason.CALLBACK_MISSING || reason == Reason.BANK_MISS;
         return isBooked && isRefund() && events.stream().noneMatch(this::isAbout);
@@ -81,7 +84,7 @@ public record Inquiry(
         return event.effect().filter(effect -> effect.key().equals(reference)).isPresent();
     }
 
-    /** The same payment as one that is missing, which is the form that is stored. */
+    /** This inquiry with the reason {@code CALLBACK_MISSING}, under which one about an open order is stored. */
     Inquiry asMissing() {
         return new Inquiry(
                 source, Reason.CALLBACK_MISSING, reference, endpoint, transaction, order, amountMinor, currency, task);

@@ -128,7 +128,10 @@ public final class InquiryProcessor {
         return new QueriedEventRecovery(stores, recovery, providerClients);
     }
 
-    /** Counts the deadline from the day on which the provider is to collect the payment. Returns whether it is ahead. */
+    /**
+     * If the provider is to collect the payment on a later day, postpones the next query until then, counts the
+     * deadline from there, and returns true. The caller then has nothing more to do.
+     */
     private boolean awaitsDueDate(Leased leased, Found.Known known, StateQuery query) {
         Optional<Duration> untilDue = known.events().stream()
                 .flatMap(event -> query.dueAt(event).stream())
@@ -162,13 +165,21 @@ public final class InquiryProcessor {
         }
     }
 
-    /** The operator may have booked the missing movement by hand, so recovering it would book it twice. */
+    /**
+     * Whether an operator has resolved the discrepancy about the missing movement. The operator may have booked it by
+     * hand, so recovering it would book it twice.
+     */
     private boolean isAccepted(Inquiry inquiry) {
         return inquiry.reason() != Inquiry.Reason.BANK_MISS
                 && stores.discrepancies()
                         .isAccepted(inquiry.source(), inquiry.reference(), DiscrepancyKind.CALLBACK_MISSING.code());
     }
 
+    /**
+     * Acts on the payment's status at the provider. If it is paid, the events that the gateway lacks are recovered,
+     * unless the amount differs. If it has ended unpaid, that is a discrepancy where the ledger or a statement has the
+     * payment, and otherwise a failure to recover. Any other status is asked about again.
+     */
     private void handleStatus(
             Leased leased, PaymentStatus standing, List<PaymentEvent> events, PaymentHistory history) {
         QueriedEventRecovery queried = queried();
@@ -250,6 +261,7 @@ public final class InquiryProcessor {
         retryLater(leased, response, detail, Duration.ZERO);
     }
 
+    /** Schedules the next attempt. After the last one, gives up and opens a discrepancy instead. */
     private void retryLater(Leased leased, String response, String detail, Duration notBefore) {
         if (!leased.isLast()) {
             Duration pause = schedule.get().after(leased.attempts());

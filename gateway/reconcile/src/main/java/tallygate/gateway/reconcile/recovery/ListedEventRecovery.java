@@ -21,9 +21,13 @@ import tallygate.gateway.task.routing.EventRouting;
 import tallygate.gateway.task.routing.OpeningFacts;
 
 /**
- * Decides which routes get an event from the provider's list. None gets a state that a later event has replaced, and a
- * plugin gets only what its webhook would have been. The ledger books the event either way, and a shop that is left
- * without it is reported.
+ * Stores an event that the provider's event list has and no webhook brought, and decides which routes get it. The
+ * ledger books the event either way.
+ *
+ * <p>No route gets a state that a later event has replaced: after a refund, a late "payment succeeded" would make a
+ * plugin show the order as paid again. A plugin also gets only an event that it is subscribed to, and that can be given
+ * the form and signature of its webhook. If the shop may need a subscribed event that is withheld, the discrepancy
+ * {@code webhook-missing} is opened.
  */
 final class ListedEventRecovery {
     private static final Logger log = LoggerFactory.getLogger(ListedEventRecovery.class);
@@ -98,7 +102,9 @@ final class ListedEventRecovery {
     }
 
     /**
-     * A plugin needs each event of money, and may have ignored the later states of an object that it never saw created.
+     * Whether withholding the listed event, {@code copy}, from a plugin must be reported although later events have
+     * replaced it. A plugin needs each event of money, and may have ignored the later states of an object that it never
+     * saw created.
      */
     private static boolean isNeededDespite(List<RelatedEvent> later, RelatedEvent copy) {
         return copy.isOfMoney() || (copy.isCreation() && later.stream().noneMatch(RelatedEvent::isOfMoney));

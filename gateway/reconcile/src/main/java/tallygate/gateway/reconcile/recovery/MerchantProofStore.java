@@ -20,9 +20,12 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.store.TaskRows;
 
 /**
- * For each merchant that an account's webhooks name, whether the account's queries can see its orders.
+ * Schedules and records the test queries of {@link MerchantProofs}. A <em>proof</em> asks the provider about an order
+ * that a webhook has reported as paid. If the provider does not know even that order, the account's queries cannot see
+ * that merchant's orders, and would not find a lost payment either.
  *
- * <p>The table {@code order_question_merchant}. A row is forgotten a week after its merchant's newest known payment.
+ * <p>The table {@code order_question_merchant} has a row for each merchant number that an account's webhooks name. A
+ * row is forgotten a week after its merchant's newest known payment.
  */
 public final class MerchantProofStore {
     private static final int MERCHANT_BYTES_MAX = 64;
@@ -75,7 +78,7 @@ public final class MerchantProofStore {
         this.cipher = cipher;
     }
 
-    /** Of the last week, newest first. It reads a bounded number of rows. */
+    /** The account's payment webhooks of the last week, newest first. It reads a bounded number of rows. */
     public List<Webhook> recentPayments(String account) {
         return transactor.read("read recent payments", session -> {
             List<Webhook> webhooks = new ArrayList<>();
@@ -138,12 +141,12 @@ public final class MerchantProofStore {
         update("record a merchant's proof", FOUND, proof);
     }
 
-    /** It is tried again after 30 seconds the first time, and then every few minutes. */
+    /** Records that the provider did not know the order. It is asked again in 30 seconds, then every two minutes. */
     public void recordUnknown(Proof proof) {
         update("record a merchant's unknown order", UNKNOWN, proof);
     }
 
-    /** Those whose order was unknown twice in a row. */
+    /** The proofs whose order was unknown at least twice in a row. They raise an alert. */
     public List<Proof> failed() {
         return transactor.list("find merchants that queries cannot see", MerchantProofStore::proof, FAILED);
     }

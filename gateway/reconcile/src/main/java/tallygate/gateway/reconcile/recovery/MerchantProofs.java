@@ -16,6 +16,8 @@ import tallygate.gateway.reconcile.recovery.MerchantProofStore.Proof;
 /**
  * Proves that an account's queries can see its merchants' orders, by asking about one that a webhook has paid. A query
  * that lacks a token, or names another merchant, gets "no such order" for every order. Books nothing. Thread-safe.
+ *
+ * <p>The result is stored, and {@link OrderQueryAlerts} raises an alert once a paid order was unknown twice in a row.
  */
 public final class MerchantProofs {
     private static final int MERCHANTS_MAX = 10;
@@ -36,7 +38,11 @@ public final class MerchantProofs {
         this.clients = clients;
     }
 
-    /** The provider has not known an order. That is normal, so a shop whose webhooks are punctual never gets here. */
+    /**
+     * Schedules a test query for each merchant number in the account's recent payment webhooks. Call it when the
+     * provider has not known an order. That answer is normal for an unpaid order, so it proves no fault by itself, and
+     * a shop whose webhooks are punctual never gets here.
+     */
     void request(String account, String endpoint) {
         Instant now = clients.tools().clock().instant();
         Optional<StateQuery> query = clients.state(endpoint);

@@ -18,7 +18,11 @@ import tallygate.gateway.task.RecoveredRequests;
 import tallygate.gateway.task.routing.EventRouting;
 import tallygate.gateway.task.routing.Opening;
 
-/** Stores the checkpoints of gap checks. */
+/**
+ * The SQL of {@link GapStore}. Each account's row in {@code event_gap_mark} holds the time up to which the provider's
+ * event list has been searched for lost webhooks, and the lease that lets one node search at a time. A task whose
+ * {@code remote_address} starts with {@code recovered:} was made by the gateway, and did not come as a webhook.
+ */
 public final class MySqlGapStore implements GapStore {
     private static final String LEASE = """
         UPDATE event_gap_mark

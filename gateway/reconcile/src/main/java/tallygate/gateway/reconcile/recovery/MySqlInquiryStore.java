@@ -24,7 +24,11 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.store.LongIds;
 import tallygate.gateway.task.store.TaskRows;
 
-/** Stores provider inquiries. Each is leased to one node at a time. */
+/**
+ * The SQL of {@link InquiryStore}: the queue of status queries about payments and refunds of unknown outcome, in
+ * {@code provider_question}. A node leases an inquiry by moving {@code next_ask_time} ahead and increasing
+ * {@code asked}. Its later updates require that count, so a node that has lost the lease changes nothing.
+ */
 public final class MySqlInquiryStore implements InquiryStore {
     private static final String[] STATES = {"open", "answered", "given-up"};
 
@@ -96,6 +100,7 @@ public final class MySqlInquiryStore implements InquiryStore {
          WHERE name = 'unfinished'
         """;
 
+    /** The first task id of the time that lies the given interval before now. Task ids begin with a timestamp. */
     private static final String ID_AT = """
         ((TIMESTAMPDIFF(MICROSECOND, '2020-01-01 00:00:00', UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND) DIV 1000) << 22)
         """;

@@ -24,13 +24,18 @@ import tallygate.gateway.reconcile.store.StatementSql;
 import tallygate.gateway.task.routing.EventRouting;
 import tallygate.gateway.task.routing.Opening;
 
-/** Stores an account's first start, and finds the movements between it and the opening. */
+/**
+ * The SQL of {@link SkippedStore}. It stores when the gateway first had an account, and finds the movements between
+ * that start and the account's opening that the ledger lacks. The shop probably got their webhooks directly, so
+ * {@link SkippedMoney} reports them to an operator.
+ */
 final class MySqlSkippedStore implements SkippedStore {
     /** How long after a movement a statement may list it. */
     private static final int DAYS_LATE = 35;
 
     /**
-     * Version 0.5.0, which began with migration 41, overwrote the start of the accounts whose event list it checked.
+     * The account's first start. Version 0.5.0 overwrote it for the accounts whose event list it checked. For those,
+     * the time of migration 41, with which that version began, serves as an estimate.
      */
     private static final String START = """
         LEAST(configured_at, COALESCE(started_at,

@@ -27,8 +27,12 @@ import tallygate.gateway.reconcile.recovery.OrderQuestionStore.Question;
 import tallygate.gateway.task.intake.MissedWebhook;
 
 /**
- * Makes the due queries about open orders, for the inquiry job. Each account's turn has a thread of its own, so a
- * provider that hangs delays neither another account nor another inquiry. For one calling thread.
+ * Finds payments whose webhook was lost, by asking providers about the orders that the shop has reported as open or
+ * that a saga waits for. {@link InquiryJob} calls {@link #round}, always from one thread.
+ *
+ * <p>A <em>turn</em> is one account's batch of due queries, sized to its rate limit. {@link OrderLookup} makes each
+ * query and recovers a payment, and {@link OrderSchedule} says when to ask again. Each turn has a thread of its own, so
+ * a provider that hangs delays neither another account nor another inquiry.
  */
 public final class OpenOrderQueries {
     private static final Logger log = LoggerFactory.getLogger(OpenOrderQueries.class);
@@ -109,7 +113,10 @@ public final class OpenOrderQueries {
         }
     }
 
-    /** Returns the number of requests. */
+    /**
+     * Makes the account's due queries and at most one test query of {@link MerchantProofs}, and slows the account down
+     * if the provider limits the rate. Returns the number of requests.
+     */
     private int turn(String account, AskableAccounts askable) throws InterruptedException {
         String usual = Objects.requireNonNull(askable.endpoints().get(account));
         OrderQuestionStore.Turn turn =

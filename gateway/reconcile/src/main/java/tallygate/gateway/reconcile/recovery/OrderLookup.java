@@ -27,14 +27,21 @@ import tallygate.gateway.reconcile.recovery.OrderAnswer.Kind;
 import tallygate.gateway.task.intake.MissedWebhook;
 import tallygate.gateway.task.routing.Opening;
 
-/** Asks a provider about an order by its number, and recovers a payment whose webhook has not come. Thread-safe. */
+/**
+ * Asks a provider about an order by its number, and recovers a payment whose webhook has not come. {@link #query} makes
+ * the request. {@link #settle} acts on the response, and its {@link OrderAnswer} tells the caller what was found and
+ * done. Thread-safe.
+ */
 public final class OrderLookup {
     private static final Logger log = LoggerFactory.getLogger(OrderLookup.class);
 
-    /** The webhook of a younger payment is probably on its way, and tells the shop more than a copy. */
+    /** The webhook of a younger payment is probably on its way, and tells the shop more than a recovered event. */
     private static final Duration WEBHOOK_TIME = Duration.ofMinutes(1);
 
-    /** A combined payment gets the last of these that a sub-order has, so it is asked about while any needs that. */
+    /**
+     * A combined payment pays several sub-orders at once. Its answer is the last of these that any sub-order has, so
+     * that the queries go on while one sub-order needs them.
+     */
     private static final List<Kind> BY_URGENCY = List.of(
             Kind.KNOWN,
             Kind.REFUND_MISSING,
@@ -158,6 +165,12 @@ public final class OrderLookup {
         };
     }
 
+    /**
+     * Recovers a paid order's payment and refunds, unless that could book money twice or too early. A payment is not
+     * recovered if another account has it or may get its webhook, an operator has resolved its discrepancy, its webhook
+     * may still come, or the shop may have had it before the opening. A payment of which money has gone back waits for
+     * its refund, so that the shop does not take the order for paid.
+     */
     private OrderAnswer settlePaid(Subject subject, Found.Known known, boolean awaitsWebhook)
             throws InterruptedException {
         String account = subject.account();
@@ -221,7 +234,10 @@ public final class OrderLookup {
         return answer(Kind.RECOVERED, payment).withRecovered(MissedWebhook.of(payment, paidAt));
     }
 
-    /** A shop that has called its order paid may have had the webhook itself. */
+    /**
+     * Whether the payment's webhook may have gone straight to the shop, before or around the account's opening, so that
+     * it must not be recovered. A shop that has called its order paid may have had the webhook itself.
+     */
     private boolean isLeftToShop(Subject subject, Account.Target target, PaymentEvent payment) {
         Opening opening = stores.openings().opening(subject.account(), target.routing());
         boolean isOpen = questions

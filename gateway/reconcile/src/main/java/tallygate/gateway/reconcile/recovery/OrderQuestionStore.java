@@ -26,9 +26,13 @@ import tallygate.gateway.provider.OrderQuestions.Status;
 import tallygate.gateway.reconcile.ShopOrder;
 
 /**
- * The queue of queries about open orders, and each account's pace. Times use the database's clock.
+ * The queue of queries that ask a provider whether an open order has been paid, in case its webhook was lost. Times use
+ * the database's clock.
  *
- * <p>The tables {@code order_question} and {@code order_question_account}. {@link OrderQuestions} opens the questions.
+ * <p>A <em>question</em> is one order at one account, and a row of {@code order_question} that {@link OrderQuestions}
+ * opens. Its <em>step</em> says how far it is in the configured delays between queries. It is <em>urgent</em> while a
+ * saga waits for the answer before rolling back. A <em>turn</em> is one account's batch of queries. All nodes share the
+ * time and size of its next turn in {@code order_question_account}, to keep to the provider's rate limit.
  */
 public final class OrderQuestionStore {
     /** The time between two turns of an account, whichever nodes take them. */
@@ -206,6 +210,7 @@ public final class OrderQuestionStore {
      * @param step the index of the delay that has passed
      * @param failures of the last queries, in a row
      * @param urgentFor how much longer a saga waits for the answer; empty if none has to
+     * @param isReported the shop has reported the order as open
      * @param isPaid an earlier query has left its payment to the webhook
      */
     public record Question(
@@ -422,7 +427,7 @@ public final class OrderQuestionStore {
         });
     }
 
-    /** Returns the others. */
+    /** Ends the questions whose order the ledger shows as paid, and returns the others. */
     private static List<Due> endPaid(JdbcSession session, String account, List<Due> due) throws SQLException {
         byte[] source = IdColumns.column(account);
         Map<String, List<Collected>> byOrder = Batches.list(
@@ -447,8 +452,10 @@ public final class OrderQuestionStore {
     }
 
     /**
-     * These providers take one payment per order number, so an account that has its payment has nothing to add. Money
-     * elsewhere says nothing about a named account, since it may be for another shop's order of the same number.
+     * Whether the question can end without a query. It can if its own account has money for the order, since these
+     * providers take one payment per order number. Money at other accounts ends it if that covers the order's total, or
+     * no total is known. That does not apply if a query has already found a payment here, or if the shop has named this
+     * account: money elsewhere may be for another shop's order of the same number.
      */
     private static boolean isPaid(Due due, List<Collected> collected) {
         if (collected.stream()

@@ -7,13 +7,19 @@ import tallygate.gateway.reconcile.recovery.OrderAnswer.Kind;
 import tallygate.gateway.reconcile.recovery.OrderQuestionStore.Next;
 import tallygate.gateway.reconcile.recovery.OrderQuestionStore.Question;
 
-/** Decides what follows a query about an open order. Has no side effects. */
+/**
+ * Decides whether and when a provider is asked again about an open order. An unpaid order is asked about after each of
+ * the configured delays, for as long as the shop or a saga waits for it. A final answer ends the queries.
+ *
+ * <p>A query is <em>urgent</em> if a saga waits for its answer before rolling back. If it fails, or the buyer is just
+ * paying, it is repeated every ten seconds until the saga's time is up. This class has no side effects.
+ */
 final class OrderSchedule {
     private static final Duration URGENT_RETRY = Duration.ofSeconds(10);
     private static final Duration FIRST_RETRY = Duration.ofMinutes(1);
     private static final Duration LATER_RETRY = Duration.ofMinutes(10);
 
-    /** These take longer than an account's queries must fail for its alert. */
+    /** So many quick retries outlast the ten minutes for which an account's queries must fail to raise its alert. */
     private static final int FIRST_RETRIES = 12;
 
     /** About a day. The statement has the payment by then. */

@@ -25,7 +25,7 @@ final class PaymentHistory {
         return provider.reportsFailure(event.type(), event.content());
     }
 
-    /** Whether the failure that the queried events describe has already arrived. */
+    /** Whether the failure that the queried events describe has already arrived, and so needs no recovery. */
     boolean hasFailure(List<PaymentEvent> queried) {
         return stored.stream()
                 .anyMatch(event -> isFailure(event)
@@ -33,8 +33,9 @@ final class PaymentHistory {
     }
 
     /**
-     * A queried direct debit has the time of its creation, so the ledger would let the failure of an earlier attempt
-     * reverse it. This dates it just after that failure.
+     * Dates a queried payment one second after its latest stored failure. Example: a direct debit is created on 1 May,
+     * fails on 3 May, and succeeds when it is tried again. The query gives it the time of its creation, so the ledger
+     * would let the failure reverse it. Events that do not give an object's latest state are returned unchanged.
      */
     PaymentEvent afterFailures(PaymentEvent event) {
         Optional<Instant> time = stored.stream()

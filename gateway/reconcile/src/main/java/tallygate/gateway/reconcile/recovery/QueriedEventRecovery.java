@@ -19,7 +19,11 @@ import tallygate.gateway.task.RecoveredRequests;
 import tallygate.gateway.task.routing.Opening;
 import tallygate.gateway.task.routing.OpeningFacts;
 
-/** Stores the events that a provider's response to an inquiry has and no webhook brought. */
+/**
+ * Stores the events that a provider's response to a status query has and no webhook brought, so that they are booked
+ * and delivered. It also opens and resolves the discrepancies about movements that cannot be recovered yet.
+ * {@link InquiryProcessor} and {@link OrderLookup} make the queries, and choose which method applies.
+ */
 final class QueriedEventRecovery {
     private static final Logger log = LoggerFactory.getLogger(QueriedEventRecovery.class);
 
@@ -33,7 +37,11 @@ final class QueriedEventRecovery {
         this.providerClients = providerClients;
     }
 
-    /** Returns how many of the events were new. */
+    /**
+     * Stores the events whose movement the gateway lacks, and returns how many were new.
+     *
+     * @param isRefunded money of the payment has gone back, so no checkout may ship until a refund is booked
+     */
     int recover(Inquiry inquiry, List<PaymentEvent> events, boolean isRefunded) {
         return recover(inquiry, events, providerClients.target(inquiry.endpoint()), "query", isRefunded);
     }
@@ -90,8 +98,10 @@ final class QueriedEventRecovery {
     }
 
     /**
-     * Applies the {@link RefundRule}, and returns whether the inquiry must wait for a refund. A payment that has been
-     * reported stays so if its own webhook then books it, because the shop still lacks the refund.
+     * Whether the caller must recover nothing yet, because the provider says that money has gone back and neither its
+     * response nor the ledger has the refund. Delivered alone, the payment would make the order look paid, so it is
+     * reported as missing instead. It stays reported if its own webhook then books it, because the shop still lacks the
+     * refund.
      */
     boolean awaitsRefund(Inquiry inquiry, StateQuery query, StateQuery.Found.Known known) {
         Optional<PaymentEvent> payment = withoutRefund(inquiry.source(), query, known);
@@ -130,7 +140,7 @@ final class QueriedEventRecovery {
     }
 
     void reportRefunded(Inquiry inquiry, PaymentEvent payment) {
-        // That reason has its report already, and a statement's lets an operator deliver the row.
+        // Such an inquiry has its discrepancy already, and a statement's discrepancy lets an operator deliver the row.
         if (inquiry.reason() != Inquiry.Reason.CALLBACK_MISSING) {
             reportMissing(
                     inquiry,
@@ -171,8 +181,10 @@ final class QueriedEventRecovery {
     }
 
     /**
-     * The movement that the inquiry is about was announced, by a notification, a statement or the shop. If that is a
-     * payment from before the switch, the shop lacks its refunds too.
+     * Marks the events from before the account's opening as history, which is neither entered nor delivered. The
+     * movement that the inquiry is about is exempt, since a notification, a statement or the shop has announced it. If
+     * it is a payment from before an opening that is not configured, the shop lacks its refunds too, so all events
+     * since that payment are exempt.
      */
     private List<PaymentEvent> withOpeningFacts(Inquiry inquiry, Account.Target target, List<PaymentEvent> events) {
         Opening opening = stores.openings().opening(inquiry.source(), target.routing());
@@ -185,6 +197,10 @@ final class QueriedEventRecovery {
         return OpeningFacts.mark(events, since, event -> events.size() == 1 || inquiry.isAbout(event));
     }
 
+    /**
+     * Stores the events of a payment that has ended unpaid, unless that failure has arrived already. A plugin cannot
+     * use them, so its lost webhook is reported, here or by {@link GapCheck}.
+     */
     void recoverFailure(Inquiry inquiry, List<PaymentEvent> events, PaymentHistory history) {
         if (events.stream().anyMatch(event -> event.effect().isPresent())) {
             recover(inquiry, events, false);

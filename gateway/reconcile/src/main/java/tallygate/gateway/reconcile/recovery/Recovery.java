@@ -26,11 +26,13 @@ import tallygate.gateway.task.routing.OpeningFacts;
 import tallygate.signature.RawRequest;
 
 /**
- * Stores an event whose callback never arrived, with the same insert and effect key as a callback. If the callback
- * arrives after all, a route gets it unless the copy has brought it the same.
+ * Stores an event whose callback never arrived, so that it is booked and delivered like any other. The event is a
+ * <em>copy</em>, made from a statement row, a status query or the provider's event list. It gets the same insert and
+ * effect key as a callback, so its money counts once. If the callback arrives after all, a route gets it unless the
+ * copy has brought it the same.
  */
 public final class Recovery {
-    /** See {@link ImportedTasks#mayHaveBooked}. */
+    /** Says whether the shop's earlier callback system may have booked an event. Its copy is then held. */
     @FunctionalInterface
     public interface EarlierSystem {
         boolean mayHaveBooked(String source, PaymentEvent event, Instant occurredAt);
@@ -74,9 +76,10 @@ public final class Recovery {
     }
 
     /**
-     * Deduplicates by event id and effect key. A route with {@code format: original} cannot use the copy. It is held
-     * there until the webhook comes or it is refunded in full, or only booked if it is a refund or one of the
-     * {@link OptionalNotices}.
+     * Stores an event that was rebuilt from a statement or a query, unless its event id or effect key is known. A route
+     * with {@code format: original} cannot use such a copy. There, its task is held until the webhook comes or the
+     * payment is refunded in full. A refund, or one of the {@link OptionalNotices}, is booked without being sent to
+     * that route.
      *
      * @param origin where the event came from, at most 40 characters
      */

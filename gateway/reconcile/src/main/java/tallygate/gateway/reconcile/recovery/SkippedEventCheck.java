@@ -14,8 +14,12 @@ import tallygate.gateway.reconcile.recovery.SkippedStore.Movement;
 import tallygate.gateway.task.routing.OpeningFacts;
 
 /**
- * Compares the event list for the time that an account's opening has passed. It recovers only what a stated opening
- * asks for.
+ * Searches the provider's event list for the <em>skipped</em> time, between the gateway's first start and the account's
+ * opening. Example: the gateway starts on 1 May, and the shop switches its webhook URL on 4 May. The shop probably got
+ * a payment of 2 May directly, so that payment is only collected for the discrepancy of {@link SkippedMoney}.
+ *
+ * <p>If the operator sets the endpoint's {@code opened} to 2 May, the events from then on are recovered instead, unless
+ * that discrepancy has been accepted, which says that the shop has the money.
  */
 final class SkippedEventCheck {
     private final GapCheck gaps;
@@ -51,7 +55,8 @@ final class SkippedEventCheck {
     }
 
     /**
-     * Version 0.5.0 moved stated openings too. An upgrade must not deliver what it passed, so that is only reported.
+     * Whether {@code opened} asks for skipped time that has not been recovered yet. Version 0.5.0 moved configured
+     * openings too, and kept no first start. An upgrade must not deliver what it skipped, so that is only reported.
      */
     private boolean isRecoveryDue(Interval interval) {
         return target.routing().opened().isPresent()

@@ -18,7 +18,11 @@ import tallygate.gateway.ingest.endpoint.Silence;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.task.intake.WebhookHistory;
 
-/** Raises {@code webhook-misconfigured} from the providers' lists of webhooks. Thread-safe. */
+/**
+ * Raises the alert {@code webhook-misconfigured} if the webhook that the provider has registered for an account is
+ * missing, disabled or lacks event types that booking needs, or if the credentials may not list it. The alert is
+ * critical if an account that has had live webhooks now gets none. Thread-safe.
+ */
 public final class WebhookSettingsCheck {
     public static final Duration WATCH_INTERVAL = Duration.ofMinutes(1);
 
@@ -55,8 +59,8 @@ public final class WebhookSettingsCheck {
     }
 
     /**
-     * Providers limit reads, so a healthy list is kept for long. Returns the accounts whose list is in doubt: their
-     * webhooks have just stopped, or have just come back.
+     * Returns the accounts whose webhook settings the caller should read again now: their webhooks have just stopped,
+     * or have come back during a critical alert. Otherwise healthy settings are cached, since providers limit reads.
      */
     Set<String> watch(Map<String, Account.Target> accounts) {
         if (accounts.isEmpty()) {
@@ -102,7 +106,8 @@ public final class WebhookSettingsCheck {
             return;
         }
         Subscription found = subscription.orElseThrow();
-        // One that is not listed may only have another URL, behind a proxy.
+        // A webhook that seems missing may only have another URL, behind a proxy. It counts as dead only if events were
+        // lost and no webhook has arrived lately.
         boolean isDead = found.sendsNothing()
                 && (!found.own().isEmpty() || (hasLostEvents && !lastWebhooks.containsKey(account)));
         boolean isCritical = isDead && marks.hasLiveWebhook(account);

@@ -11,10 +11,14 @@ import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.StatedBalance;
 
 /**
- * Opening balance + net + payouts = closing balance, for one currency and any days. Amounts are signed major units.
+ * Checks the merchant's balance at the provider, in one currency and over any days: the opening balance plus the net
+ * plus the payouts must give the closing balance. Example: 10.00 + 97.00 - 90.00 must be 17.00. The check is not made
+ * while a balance or a day's statement is missing. Amounts are signed major units.
  *
+ * @param net the sum of all rows after fees, without payouts
  * @param gaps the days between the two balances that no statement shows
- * @param assumedQuiet the first or last day, if only an upload's period says that it has no fund rows
+ * @param assumedQuiet the first or last day, if only the period entered with an upload says that the balance did not
+ *     move on it. A withdrawal on such a day would go unnoticed.
  */
 public record Balance(
         String currency,

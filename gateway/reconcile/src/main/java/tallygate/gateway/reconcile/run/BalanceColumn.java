@@ -16,7 +16,13 @@ import tallygate.gateway.reconcile.statement.Settlement;
 import tallygate.gateway.reconcile.statement.StatedBalance;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
-/** Finds a day's opening and closing balances in the balance column of its rows, which may come in any order. */
+/**
+ * Finds a day's opening and closing balances in a statement's column "balance after this row". The rows may come in any
+ * order, and several may share an instant.
+ *
+ * <p>Example: the day's first instant has a row of -5.00 that leaves 125.00, and one of +30.00 that leaves 130.00. They
+ * start from 130.00 and 100.00. No row of that instant leaves 100.00, so that is the opening balance.
+ */
 final class BalanceColumn {
     /** How many of a day's first and last instants are kept. */
     private static final int EDGE = 64;

@@ -27,7 +27,16 @@ import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.store.FundStore;
 import tallygate.gateway.reconcile.store.ReportStore;
 
-/** An account's stated balances around a period, and what its statements say moved between them. */
+/**
+ * Checks that an account's statement rows explain how its balance at the provider has changed, which reveals a missing
+ * row or payout. A <em>stated</em> balance comes from a statement's balance column, a provider's summary or a user. A
+ * <em>step</em> leads from one stated balance to the next, and agrees if the rows and payouts between them add up to
+ * the change.
+ *
+ * <p>The constructor loads the period's balances, the nearest one on each side, and the movements between them. If
+ * there are <em>fund bills</em>, in which WeChat Pay and Alipay list every change of the balance, the movements come
+ * from those instead of from the trade bills, which list sales.
+ */
 public final class Balances {
     /** How long before it leaves the balance a payout's row can be dated. */
     private static final int PAYOUT_LEAD_DAYS = 7;
@@ -39,7 +48,11 @@ public final class Balances {
             .thenComparing(StatedBalance::day)
             .thenComparing(StatedBalance::origin);
 
-    /** @param effectiveDay when a balance summary counts it */
+    /**
+     * An amount that has entered or left the balance.
+     *
+     * @param effectiveDay when a balance summary counts it
+     */
     private record Flow(
             String currency, LocalDate day, LocalDate effectiveDay, Optional<String> payout, BigDecimal amount) {}
 
@@ -174,7 +187,7 @@ public final class Balances {
         return isOfFunds;
     }
 
-    /** Of the whole period. */
+    /** The check from the start of the period to its end. */
     public Balance of(String currency) {
         LocalDate end = period.last().plusDays(1);
         // Alipay's bills state their own period. WeChat Pay's is entered, and may include a forgotten bill.

@@ -34,9 +34,16 @@ import tallygate.gateway.reconcile.store.OrderStore;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.routing.Opening;
 
-/** Loads what is known about a batch of statement rows and matches them. It changes nothing. */
+/**
+ * Prepares a batch of statement rows for {@link RowMatcher}, and returns each row's result. The constructor loads the
+ * rows' bookings and orders in bulk. {@link #match} then loads what the results of earlier batches can change, so
+ * batches must be matched in order. Nothing is written: the caller stores the results and opens the discrepancies.
+ */
 final class BatchMatcher {
-    /** @param isCorrected the ledger has shown the row to have another kind or amount than the stored one */
+    /**
+     * @param known what was loaded about the row
+     * @param isCorrected the ledger has shown the row to have another kind or amount than the stored one
+     */
     record Match(StoredStatementRow stored, MatchResult result, RowMatcher.Context known, boolean isCorrected) {
         StatementRow row() {
             return stored.row();
@@ -62,7 +69,11 @@ final class BatchMatcher {
                     : this;
         }
 
-        /** After the switch, an event of the row's payment shows that its order has the gateway's notify URL. */
+        /**
+         * Whether the row's webhook may have gone straight to the shop, so that only an operator may have it delivered.
+         * For a row after the opening, a stored event of its payment rules that out: it shows that the order has the
+         * gateway's notify URL.
+         */
         boolean isLeftToShop(Opening opening) {
             ShopOrder order = known.orders().get(row().ids().order());
             return opening.leavesToShop(row().occurredAt(), order != null && order.isReportedOpen())
@@ -202,7 +213,10 @@ final class BatchMatcher {
         return found;
     }
 
-    /** An operator corrects a reported amount by voiding the event, and entering the right amount for its payment. */
+    /**
+     * Matches a row whose own booking is voided with an adjustment of its amount on the same payment. An operator
+     * corrects a reported amount in that way: by voiding the event, and entering the right amount.
+     */
     private void matchCorrectedAmounts() {
         List<StatementRow> rows = read.stream()
                 .map(StoredStatementRow::row)
@@ -228,7 +242,11 @@ final class BatchMatcher {
         }
     }
 
-    /** Rows that are accepted or older than the opening get no part, because the shop may have booked them itself. */
+    /**
+     * Gives each refund row its part of an entry that was booked from a running total; see {@link RefundTotals}. A row
+     * gets no part if an operator has accepted its discrepancy, or it is older than the opening, because the shop may
+     * have booked it itself.
+     */
     private void divideTotals(Instant openedAt) {
         Set<String> payments = read.stream()
                 .map(StoredStatementRow::row)

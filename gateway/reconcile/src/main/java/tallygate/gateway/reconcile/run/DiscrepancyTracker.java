@@ -27,7 +27,14 @@ import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.reconcile.store.ReportStore;
 
-/** Opens and resolves an account's discrepancies during one run, within the account's limit. */
+/**
+ * Opens and resolves an account's discrepancies during one reconciliation run. It loads the unresolved ones first. The
+ * run reports each difference to {@link #open}, and the {@code settle} methods resolve those that no longer hold.
+ * Beyond the account's limit per run, new discrepancies are only counted.
+ *
+ * <p>A discrepancy is identified by its kind and its <em>reference</em>, usually the movement's effect key. It is
+ * <em>accepted</em> if a user has resolved it, and then stays resolved unless its amounts change.
+ */
 final class DiscrepancyTracker {
     private static final int PAGE = 1000;
 
@@ -41,7 +48,9 @@ final class DiscrepancyTracker {
     /** By reference and kind. */
     private final Map<String, Map<String, Unsettled>> unsettled = new HashMap<>();
 
+    /** The kind and reference of each unresolved discrepancy that this run has found again. */
     private final Set<String> seen = new HashSet<>();
+
     private final Map<LocalDate, Long> opened = new HashMap<>();
     private final Map<LocalDate, Long> notOpened = new HashMap<>();
     private final Set<LocalDate> changedDays = new TreeSet<>();
@@ -222,7 +231,7 @@ final class DiscrepancyTracker {
         return accepted.containsKey(kind + " " + reference);
     }
 
-    /** An acceptance is of the amounts that the user saw. */
+    /** Reopens the accepted discrepancies whose amounts have changed, since a user accepts only the amounts shown. */
     void reopenChanged() {
         changes.forEach((key, change) -> change.ifPresent(finding -> {
             DiscrepancyRow row = Objects.requireNonNull(accepted.remove(key));

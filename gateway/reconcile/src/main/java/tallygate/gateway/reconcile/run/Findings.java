@@ -25,7 +25,11 @@ import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.reconcile.store.OrderStore;
 import tallygate.gateway.task.TaskId;
 
-/** Turns match results into discrepancy findings. */
+/**
+ * Builds the discrepancies that a reconciliation run reports for one account and day, about a row, a payout, a balance
+ * or an order. Each finding has a text for the operator, our amount and the provider's, and a <em>reference</em> by
+ * which a later run recognises it. This class neither decides what differs nor stores anything.
+ */
 final class Findings {
     /** Starts the origin of every finding about a row. */
     static final String OF_STATEMENT = "statement of ";
@@ -86,7 +90,7 @@ final class Findings {
                 result instanceof MatchResult.OrderConflict(var _, var booked, var _) ? Set.of(booked) : Set.of());
     }
 
-    /** An adjustment without the provider's reference cannot match its row. */
+    /** A hint that an operator has entered this amount already. Without the provider's id, it cannot match the row. */
     private static Optional<Sentence> equalAdjustment(StatementRow row, RowMatcher.Context known) {
         return bookingsNear(row, known)
                 .filter(local -> local.evidence().isAdjustment() && local.hasAmountOf(row))
@@ -94,7 +98,10 @@ final class Findings {
                 .map(local -> Sentence.of("finding.equal-adjustment", local.id().toString()));
     }
 
-    /** {@link RefundTotals} needs the row of the later refund too. */
+    /**
+     * A hint that a later refund's running total may include this refund. {@link RefundTotals} can divide that total
+     * only once the later refund's row is imported too.
+     */
     private static Optional<Sentence> laterTotal(StatementRow row, RowMatcher.Context known, MatchResult result) {
         boolean isUnbooked = result instanceof MatchResult.RefundUnknown || result instanceof MatchResult.AmountOver;
         return Stream.concat(RowMatcher.task(row, known).stream(), bookingsNear(row, known))

@@ -13,7 +13,13 @@ import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.task.TaskIds;
 
-/** The rules of the discrepancies whose reference is a movement, which need no statement to see that they are gone. */
+/**
+ * Tells the background review of open discrepancies when one about a single movement can be closed from the ledger
+ * alone, without another reconciliation run. The discrepancy's reference is the movement's effect key. Example: a
+ * statement lists a payment without a callback, and the callback then arrives with the same amount.
+ *
+ * <p>A verdict of {@code UNKNOWN} leaves the discrepancy open.
+ */
 public final class MovementRules {
     private final StatementStore ledger;
 
@@ -47,7 +53,11 @@ public final class MovementRules {
         return text.equals(part) || text.arguments().stream().anyMatch(argument -> hasPart(argument, part));
     }
 
-    /** Another amount, or an adjustment on another order, is for the next reconciliation to judge. What a query has found, such as a missing refund, is for the next query. */
+    /**
+     * A statement's movement had no callback. That is over once the ledger has it with the same amount. Another amount,
+     * or an adjustment on another order, is for the next reconciliation to judge. What a query has found, such as a
+     * missing refund, is for the next query.
+     */
     private Verdict missing(DiscrepancyRow open) {
         DiscrepancyFinding finding = open.finding();
         if (!finding.statement().startsWith(Findings.OF_STATEMENT)
@@ -67,6 +77,7 @@ public final class MovementRules {
                 "outcome.note.in-ledger-now");
     }
 
+    /** The outcome of a movement was unknown. That is over once a later event has reported the movement. */
     private Verdict unknown(DiscrepancyRow open) {
         return Verdict.goneIf(
                 booked(open.finding())
@@ -77,6 +88,7 @@ public final class MovementRules {
                 "outcome.note.in-ledger-now");
     }
 
+    /** Two files gave a movement different orders. That is over once the ledger has it on the second file's order. */
     private Verdict filesDisagree(DiscrepancyRow open) {
         DiscrepancyFinding finding = open.finding();
         if (!finding.reference().endsWith(StatementStore.OF_TWO_FILES)) {
@@ -90,6 +102,7 @@ public final class MovementRules {
                 "outcome.note.in-ledger-now");
     }
 
+    /** The ledger had a movement that the provider does not confirm. That is over once the movement is voided. */
     private Verdict unbacked(DiscrepancyRow open) {
         return booked(open.finding())
                 .map(local -> Verdict.goneIf(local.isVoided(), "outcome.note.voided-since"))

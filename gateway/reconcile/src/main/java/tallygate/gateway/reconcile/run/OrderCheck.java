@@ -17,7 +17,11 @@ import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.store.OrderStore;
 
-/** Finds the orders that the shop calls paid and no payment covers. */
+/**
+ * Opens the discrepancy {@code order-unpaid} for each order that the shop calls paid and no payment covers, as part of
+ * a reconciliation run. Such an order is stored as <em>unverified</em>, and every run checks it again until the ledger
+ * has its money or a statement lists its payment. Its discrepancy is then resolved.
+ */
 final class OrderCheck {
     private static final int PAGE = 256;
 
@@ -66,7 +70,10 @@ final class OrderCheck {
                 .or(() -> paidIn.size() == 1 ? order.dueIn(paidIn.iterator().next()) : Optional.empty());
     }
 
-    /** Instalments with a deadline are judged with the payment's row. */
+    /**
+     * Whether the ledger has the order's total. Any money suffices if the total is unknown, or if the order takes
+     * instalments until a deadline: {@link OrderMatcher} judges those with the payment's row.
+     */
     private static boolean isCovered(OrderStore.Unverified order, Optional<ShopOrder.Due> due) {
         if (due.isEmpty()) {
             return !order.collected().isEmpty();

@@ -9,8 +9,9 @@ import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.RelatedMovements;
 
 /**
- * What was paid back on orders that have had too much money. A refund counts once the ledger or a statement has it,
- * on whichever day it was made.
+ * Sums the refunds of orders that have had too much money, so that {@link OrderMatcher} does not report a double
+ * payment or surplus that has been paid back. A refund counts once the ledger or a statement has it, on whichever day
+ * it was made. For each payment, the larger of those two sums applies.
  *
  * @param booked by payment id, what the ledger has on that payment
  * @param refundedElsewhere the orders that were paid through other accounts, which have refunded everything

@@ -13,10 +13,13 @@ import tallygate.gateway.reconcile.statement.PayoutRecord;
 import tallygate.gateway.reconcile.statement.Period;
 
 /**
- * A payout and what it consists of, in major units of the currency that reached the bank.
+ * A transfer from the provider to the merchant's bank, checked against the statement rows that it settles. Example:
+ * payments of 100.00 less fees of 3.00 explain a payout of 97.00. Amounts are major units of the currency that reached
+ * the bank.
  *
+ * @param record what the provider's reports say about it, apart from its amount
  * @param day on which it left the balance; if no report says, that of its own row or else of its latest row
- * @param days of its rows
+ * @param days from its first row to its last
  * @param parts the signed sums of its rows; they add up to {@link #total}
  * @param stated the amount in the provider's statement
  * @param entered the amount that a user read from the bank statement
@@ -113,6 +116,10 @@ public record Payout(
         return bankDifference().signum() != 0;
     }
 
+    /**
+     * {@code DIFFERS} opens a discrepancy: the bank's amount is not the provider's, or the payout's complete rows do
+     * not add up to it. Where rows may be missing, a difference is only {@code UNCHECKED}.
+     */
     public Status status() {
         if (bankDiffers()) {
             return Status.DIFFERS;

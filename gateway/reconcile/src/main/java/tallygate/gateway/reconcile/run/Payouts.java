@@ -26,7 +26,12 @@ import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.store.FundStore;
 import tallygate.gateway.reconcile.store.ReportStore;
 
-/** Explains an account's payouts by their rows, on whatever days those are. */
+/**
+ * Builds an account's {@link Payout}s, each from the statement rows that name it, on whatever days those are. Reports
+ * show them, and a reconciliation run calls {@link #check}, which opens {@code payout-gap} for a payout whose amount
+ * its rows do not explain. A <em>fund bill</em> is WeChat Pay's or Alipay's list of the changes of the balance, and has
+ * their withdrawals.
+ */
 public final class Payouts {
     /** How far from a period the other rows of its payouts are looked for, if their files have not been summed yet. */
     private static final int REACH_DAYS = 92;
@@ -131,6 +136,7 @@ public final class Payouts {
         return debits.isEmpty() && (sumsToZero(groups) || own.size() == groups.size()) ? own : debits;
     }
 
+    /** Separates the transfer's own rows, which state its amount, from the rows that it settles, and sums those. */
     private Payout payout(ReportStore.PayoutFacts facts, List<RowGroup> groups, Balances balances) {
         PayoutRecord record = facts.record();
         List<RowGroup> payoutRows = transferRows(groups);

@@ -44,8 +44,12 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.routing.Opening;
 
 /**
- * One run over a period. Every day's rows are matched before anything is recovered or reported missing, because a
- * movement can be listed on another day than its callback's, or under another id.
+ * Compares an account's statements of one period with the ledger. {@link #execute} matches every row, recovers the rows
+ * that have no callback where that is safe, reports the remaining differences, and stores a certificate with each day's
+ * result. A dry run only matches and counts.
+ *
+ * <p>Every day's rows are matched before anything is recovered or reported missing, because a movement can be listed on
+ * another day than its callback's, or under another id.
  */
 final class ReconciliationRun {
     private static final int CHUNK = 1024;
@@ -77,7 +81,7 @@ final class ReconciliationRun {
     private final SkippedMoney skippedMoney;
     private final Map<LocalDate, Map<String, Long>> counts = new HashMap<>();
 
-    /** Each by its first row. */
+    /** The first row of each page that has a row to recover. Those pages are read again after the matching. */
     private final Set<StoredStatementRow> pagesWithMissing = new LinkedHashSet<>();
 
     /**
@@ -137,7 +141,9 @@ final class ReconciliationRun {
     }
 
     /**
-     * Returns the days to certify: those of the period, and the certified days outside it that this run has changed.
+     * Resolves outdated discrepancies, and checks what no single row shows: bookings that no statement lists, payouts,
+     * balances and unpaid orders. Returns the days to certify: those of the period, and the certified days outside it
+     * that this run has changed.
      */
     private SortedSet<LocalDate> reportDifferences() throws InterruptedException {
         fullyRead.forEach(tracker::settleVanished);
@@ -285,7 +291,7 @@ final class ReconciliationRun {
     }
 
     private boolean needsRecovery(BatchMatcher.Match match) {
-        // An accepted movement may have been booked by hand.
+        // An operator who has resolved the row's discrepancy may have booked the movement by hand.
         if (tracker.isAccepted(match.result().code(), Findings.reference(match.row()))) {
             return false;
         }

@@ -28,8 +28,13 @@ import tallygate.gateway.reconcile.store.OrderStore;
 import tallygate.gateway.task.TaskId;
 
 /**
- * Matches a statement row without side effects. It checks contradictions, then currency and amount, then states, so
- * that a wrong amount never counts as paid.
+ * Decides whether one statement row agrees with the ledger, without side effects. It finds the row's booking, and
+ * checks contradictions, then currency and amount, then the state of the delivery, so that a wrong amount never counts
+ * as paid. The result's {@link MatchResult#action} tells the run whether to count the row, wait, recover it or open a
+ * discrepancy.
+ *
+ * <p>Example: a row lists a payment of 50.00. It is {@code Matched} if 50.00 is booked and delivered,
+ * {@code AmountOver} if 40.00 is booked, and {@code CallbackMissing} if nothing is.
  */
 final class RowMatcher {
     /**
@@ -40,6 +45,7 @@ final class RowMatcher {
      * @param orders the states reported by the shop
      * @param elsewhere payments through other accounts, by order number
      * @param sagaTotals by currency, what the sagas of the row's order have awaited; read only for a further payment
+     * @param link the bookings of the row's payment, and the one that fits a row whose own ids match none
      * @param isAccepted whether a user has accepted this result for the row
      */
     record Context(

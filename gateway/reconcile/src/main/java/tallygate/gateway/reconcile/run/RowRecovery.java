@@ -26,8 +26,10 @@ import tallygate.gateway.task.RecoveredRequests;
 import tallygate.signature.HashAlgorithm;
 
 /**
- * Recovers one run's rows that have no callback, up to the account's limit. Effect, amount and currency must be
- * certain.
+ * Turns statement rows that have no callback into events, which are then booked and delivered. Effect key, amount and
+ * currency must be certain, which {@link RecoveryPolicy} checks. Depending on the account's {@code recover} setting,
+ * the event comes from the provider's API, is built from the row alone, or is left to an operator. An instance serves
+ * one run, and stops at the account's limit per run.
  */
 final class RowRecovery {
     private final Account account;
@@ -44,8 +46,9 @@ final class RowRecovery {
     /**
      * The outcome for one row.
      *
+     * @param result {@code Recovered} if a new task was stored; the row's earlier result if recovery was refused
      * @param why an explanation for the operator
-     * @param isInconclusive the provider's response was inconclusive
+     * @param isInconclusive the provider gave no definite response, so the caller schedules an inquiry to ask again
      */
     record Outcome(MatchResult result, Optional<Sentence> why, boolean isInconclusive) {
         Outcome(MatchResult result, Optional<Sentence> why) {
@@ -120,7 +123,10 @@ final class RowRecovery {
         return new Outcome(result, RecoveryPolicy.refusal("no-query"));
     }
 
-    /** A refund that a statement lists is recovered or reported with its own row. */
+    /**
+     * Whether the payment must wait, because the provider says that money has gone back and neither a statement nor the
+     * ledger has that refund. A refund that a statement lists is recovered or reported with its own row.
+     */
     private static boolean lacksRefunds(
             StatementRow row, RowMatcher.Context known, StateQuery query, StateQuery.Found found) {
         return row.kind() == RowKind.PAY

@@ -12,10 +12,12 @@ import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 
 /**
- * The days that keep a balance from being checked, and what to import for them.
+ * The days without a complete statement that keep a {@link Balance} from being checked, and the advice that tells a
+ * user what to import. WeChat Pay and Alipay list sales in a <em>trade bill</em>, and the changes of the balance in a
+ * <em>fund bill</em>, so for them the advice depends on whether a day had sales.
  *
  * @param isOfFunds the balance comes from fund bills
- * @param days in order
+ * @param days the days that lack a statement, in order
  * @param salesDays the days whose trade bill has payments or refunds
  */
 public record StatementGaps(StatementFormat format, boolean isOfFunds, List<LocalDate> days, Set<LocalDate> salesDays) {

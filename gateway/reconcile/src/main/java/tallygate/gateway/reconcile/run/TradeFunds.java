@@ -14,7 +14,11 @@ import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.reconcile.store.FundStore;
 
-/** Where the rows of an account's trade bills are found in its fund bills. */
+/**
+ * Looks up a transaction in both daily files of WeChat Pay or Alipay, for the checks that compare them. The <em>trade
+ * bill</em> lists payments and refunds, and the <em>fund bill</em> lists the movements of the merchant's balance. The
+ * two share the provider's id of the transaction, called {@code business} here.
+ */
 public final class TradeFunds {
     /** How long a payment may take to reach the balance. */
     public static final Duration DELAY = Duration.ofMinutes(10);
@@ -34,21 +38,24 @@ public final class TradeFunds {
         return account.format() == ProviderFormat.ALIPAY;
     }
 
-    /** The id that the row's movements have. */
+    /** The id under which the fund bill lists this trade row's money. */
     public String business(StatementRow row) {
         return refundsByPayment() || row.kind() == RowKind.REVERSED
                 ? row.ids().payment()
                 : row.ids().transaction();
     }
 
+    /** The fund bills' sums for these ids, over all days. */
     public Map<String, Map<RowKind, FundStore.Moved>> moved(Collection<String> businesses) {
         return stores.funds().moved(account.source(), businesses);
     }
 
+    /** The trade bills' sums for these ids, over all days. */
     public Map<String, Map<RowKind, FundStore.Booked>> booked(Collection<String> businesses) {
         return stores.funds().booked(account.source(), businesses, refundsByPayment());
     }
 
+    /** Whether money of this time may reach the balance only in the next day's fund bill. */
     public boolean isJustBeforeMidnight(Instant time) {
         return !account.dayOf(time.plus(DELAY)).equals(account.dayOf(time));
     }

@@ -7,15 +7,16 @@ import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
 /**
- * The amounts that were booked around a period and that no statement row lists. A row under another id may be one of
- * them.
+ * Keeps a row of a custom statement table from being recovered if its money may be booked already under another id.
+ * Such a table need not use the ids of the callbacks. This class holds the amounts that were booked around the run's
+ * period and that no statement row lists.
  */
 final class UnlistedAmounts {
     private record Amount(boolean collects, long minor, String currency) {}
 
     private static final int AMOUNTS_MAX = 100_000;
 
-    /** Whether a booking of the amount lacks an order number. */
+    /** For each amount, whether any of its bookings lacks an order number. */
     private final Map<Amount, Boolean> amounts = new HashMap<>();
 
     private final boolean idsAgree;
@@ -34,6 +35,15 @@ final class UnlistedAmounts {
         }
     }
 
+    /**
+     * Whether the row may be one of these bookings. If so, {@link RecoveryPolicy} refuses to recover it, and it is
+     * reported instead. That is the case if a booking has the row's direction, amount and currency, unless both have an
+     * order number and the table is known to use the callbacks' ids. It is always the case if there were too many
+     * amounts to keep, or if the row has no order number and no row has matched by its id.
+     *
+     * <p>Example: 50.00 is booked as {@code pay_1}, and the table lists 50.00 as {@code 7731}. If no row has matched by
+     * its id, the two may be one payment, which recovery would book twice.
+     */
     boolean mayInclude(StatementRow row) {
         Boolean lacksOrder = amounts.get(new Amount(row.kind() == RowKind.PAY, row.grossMinor(), row.currency()));
         boolean hasOrder = !row.ids().order().isEmpty();

@@ -24,9 +24,12 @@ import tallygate.gateway.reconcile.store.ReportStore;
 import tallygate.gateway.runtime.NextRun;
 
 /**
- * Reconciles an incomplete day again once the deliveries or late webhooks that it waited for are done, or one of its
- * discrepancies was accepted, or concerns an order that has changed.
- * Reconciles any day again whose ledger has changed, such as by a void.
+ * Reconciles a day again when its result may have changed, so that nobody has to start that run. A run leaves a
+ * <em>certificate</em>, which says whether the day is complete.
+ *
+ * <p>An incomplete day is run again once the deliveries or late webhooks that it waited for are done, an operator has
+ * accepted one of its discrepancies, or the order of a discrepancy has changed. Any day is run again if its ledger has
+ * changed, such as by a void.
  */
 public final class WaitingDaysJob {
     public static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -105,7 +108,10 @@ public final class WaitingDaysJob {
                 .isPresent();
     }
 
-    /** The last run may have stopped at recover-max, and another would recover as many again. */
+    /**
+     * Whether the day's last run has recovered rows. It may have stopped at the limit {@code recover-max}, which an
+     * automatic run would defeat by recovering as many again.
+     */
     private boolean hasRecovered(ReportStore.ChangedDay day) {
         return stores.statements().certificates(day.day()).stream()
                 .filter(last -> last.source().equals(day.source()))
@@ -115,6 +121,10 @@ public final class WaitingDaysJob {
                         .contains("recovered"));
     }
 
+    /**
+     * Whether another run could complete the day. That needs a full statement, no unfinished task of the endpoint, and
+     * at least as many tasks finished since the certificate as there are open discrepancies.
+     */
     private boolean mayBeComplete(Account account, StoredCertificate last) {
         LocalDate day = last.day();
         if (account.endpoints().stream().noneMatch(target -> target.endpoint().equals(last.endpoint()))

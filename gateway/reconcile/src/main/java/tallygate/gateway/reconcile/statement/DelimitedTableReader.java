@@ -60,6 +60,7 @@ public final class DelimitedTableReader implements TableReader {
         return null;
     }
 
+    /** Splits a line up to the header by the configured separator, or else by the one that gives the most fields. */
     private List<String> headerFields(String line) throws IOException {
         boolean configured = configuredSeparator != ',' && line.indexOf(configuredSeparator) >= 0;
         List<String> widest = List.of(line);
@@ -75,6 +76,10 @@ public final class DelimitedTableReader implements TableReader {
         return widest;
     }
 
+    /**
+     * Splits a line below the header. For a provider that does not escape quotation marks, a plain split counts if it
+     * gives the header's number of fields. Any other line is parsed as standard CSV.
+     */
     private List<String> bodyFields(String line) throws IOException {
         if (unquoted && schema.getColumnSeparator() == ',') {
             // WeChat Pay starts every value with a backtick, so a comma without one is part of a value.

@@ -6,7 +6,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** A report with one movement per row and no footer. A totals row added in a spreadsheet serves as a control total. */
+/**
+ * The base of the parsers for reports with one movement per row and no footer. A subclass turns each data row into a
+ * {@link StatementRow} in {@link #parse}, and this class passes it to the {@link ReadContext}. A repeated header is
+ * skipped. A totals row that was added in a spreadsheet must equal the sum of the amount column so far.
+ */
 public abstract class FlatReportParser implements ReportParser {
     private static final Pattern TOTAL = Pattern.compile("(?i)((grand )?totals?|sum|summe|gesamt|合计|总计)[:：]?");
 

@@ -11,6 +11,10 @@ import tallygate.gateway.reconcile.statement.Notation.Decimal;
 
 /**
  * Reads amounts with either decimal separator, and learns the file's separator from values that have only one reading.
+ *
+ * <p>Example: {@code 1,234} has two readings, but {@code 12,50} shows that the comma is the decimal separator. A value
+ * with two readings is refused as ambiguous unless the configured or learned separator, the table's format or the
+ * currency decides. If a later value shows the separator, the import reads the file again with it.
  */
 public final class NumberParser {
     private static final Pattern POINT = Pattern.compile("(\\d{1,15}|[1-9]\\d{0,2}([,"
@@ -95,6 +99,11 @@ public final class NumberParser {
         return reading;
     }
 
+    /**
+     * Chooses the decimal separator for a value with two readings. If the file's is unknown, only a point is ever
+     * assumed: 1.234 has decimals in a currency with three of them. In a comma-separated file it has them in any
+     * currency with decimals, and 1,234 is a whole number in a currency without.
+     */
     private Decimal resolve(String text, String currency) throws BadRowException {
         if (separator() != Decimal.AUTO) {
             return separator;

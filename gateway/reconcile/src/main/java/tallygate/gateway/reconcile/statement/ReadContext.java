@@ -14,7 +14,14 @@ import java.util.Set;
 import tallygate.callback.Sentence;
 import tallygate.signature.LetterCase;
 
-/** The state of reading one upload: its notation, the days it covers and the problems found so far. */
+/**
+ * What the parsers share while one upload is read, which may be an archive of several files. Parsers pass their rows to
+ * {@code emit}, which forwards them to the {@link RowSink}. The context remembers the days and kinds of report that it
+ * has seen, and the <em>notation</em>: the decimal separator and the order of day and month.
+ *
+ * <p>A bad row does not stop the reading at once. {@link #attempt} collects its problem, no further statement row
+ * reaches the sink, and {@link #finish} refuses the upload.
+ */
 public final class ReadContext {
     /** A payout settles movements of up to this many days before it. */
     private static final int PAYOUT_REACH_DAYS = 90;
@@ -177,7 +184,12 @@ public final class ReadContext {
         }
     }
 
-    /** @param listsPayouts the format's files list what a day's payouts consist of */
+    /**
+     * Refuses the upload if a row was bad, or if its rows do not fit the period that was named. If a value was
+     * ambiguous and other rows have shown the notation, the exception carries that notation, for a second reading.
+     *
+     * @param listsPayouts the format's files list what a day's payouts consist of
+     */
     public void finish(boolean listsPayouts) throws BadStatementException {
         if (!problems.isEmpty()) {
             Sentence message = Sentence.clauses(problems);

@@ -2,7 +2,15 @@ package tallygate.gateway.reconcile.statement;
 
 import java.time.Duration;
 
-/** Decides whether two rows of one kind, amount and currency that share an id are one movement. */
+/**
+ * Decides whether two statement rows that share an id are one movement, so that overlapping exports do not count it
+ * twice. If they are, the import merges them, and otherwise it stores both.
+ *
+ * <p>The rows must agree in amount, currency and direction, and in kind unless one is a provisional or unrecognised
+ * form of the other. Within one table, their times must be equal too. Rows of one kind from different tables may differ
+ * in time, except for money that goes back in a custom table without refund numbers: two refunds of 10.00 under their
+ * payment's id are one only if they are less than a minute apart.
+ */
 public final class SameMovement {
     /** Exports and spreadsheets drop seconds. */
     private static final Duration PRECISION = Duration.ofMinutes(1);

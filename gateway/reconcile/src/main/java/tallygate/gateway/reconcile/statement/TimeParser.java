@@ -69,8 +69,9 @@ public final class TimeParser {
     }
 
     /**
-     * The same for a column's cell. A spreadsheet that expects the other order of day and month converts the dates that
-     * it can, which have a day up to 12, and leaves the rest as text. So one column must not have both kinds.
+     * Parses a cell, and notes its form so that {@link #swappedColumn} can detect damage. A spreadsheet that expects
+     * the other order of day and month converts the dates that it can, which have a day up to 12, and leaves the rest
+     * as text. For example, 03/05/2026 becomes 5 March while 13/05/2026 stays. So one column must not have both kinds.
      */
     public ZonedDateTime parse(String column, String value, ZoneId zone) throws BadRowException {
         isTextDate = false;

@@ -19,7 +19,9 @@ import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.store.LongIds;
 
 /**
- * Reads tasks for {@link Bookings}: the state of an entry's delivery, and the events of providers that book nothing.
+ * Reads the rows of {@code async_task} that {@link Bookings} needs to compare the ledger with a statement: the task
+ * that delivers an entry, for the state of that delivery, and the tasks of an order whose events have no effect key.
+ * Each is returned as a {@link LocalPayment} without an effect.
  */
 final class BookedTasks {
     static final Comparator<LocalPayment> OLDEST_FIRST =
@@ -41,7 +43,7 @@ final class BookedTasks {
 
     private BookedTasks() {}
 
-    /** A delivery that the shop has no use for counts as finished. */
+    /** A refused delivery that the shop can do without, as {@link UnwantedEvents} decides, counts as finished. */
     static Map<TaskId, LocalPayment> byIds(JdbcSession session, Collection<TaskId> ids) throws SQLException {
         List<LocalPayment> tasks = Batches.list(session, BY_ID, ids, BookedTasks::task);
         Set<TaskId> unwanted = new UnwantedEvents(session)

@@ -2,7 +2,11 @@ package tallygate.gateway.reconcile.store;
 
 import tallygate.gateway.task.InquiryTasks;
 
-/** SQL for day totals and certificates. */
+/**
+ * SQL for a day's <em>certificate</em>, the stored result of reconciling one endpoint's day: the counts of tasks and
+ * the booked sums that go into it, and the statements that save and read it. Saving an unchanged certificate only
+ * renews its {@code confirmed_at}. {@code (…)} stands for a condition that {@link DayTasks} fills in.
+ */
 final class CertificateSql {
     /**
      * The account's tasks of one day, by the provider's clock, without ignored events, follow-ups of unknown ids and

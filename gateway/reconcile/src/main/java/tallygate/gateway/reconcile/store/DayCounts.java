@@ -13,7 +13,9 @@ import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 
 /**
- * Sums one day of an account. It works in ranges of the primary key, so that no query outgrows the statement timeout.
+ * Collects the {@link DayTotals} of one account and day, from which a run decides whether the day is complete: its
+ * tasks, its statement rows, and what is booked for those rows. It works in ranges of the primary key, so that no query
+ * outgrows the statement timeout.
  */
 final class DayCounts {
 
@@ -60,6 +62,11 @@ final class DayCounts {
         return ranges(session, 0, Long.MAX_VALUE, CertificateSql.ROW_RANGE_END, file);
     }
 
+    /**
+     * Splits the keys after {@code start}, up to {@code last}, into ranges of about {@link #RANGE_ROWS} rows.
+     *
+     * @param endSql finds the key at an offset after a given key; its first parameters are {@code leading}
+     */
     static List<Range> ranges(JdbcSession session, long start, long last, String endSql, Object... leading)
             throws SQLException {
         List<Range> ranges = new ArrayList<>();

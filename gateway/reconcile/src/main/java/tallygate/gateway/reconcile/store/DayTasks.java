@@ -20,8 +20,11 @@ import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * Counts the tasks that can belong to a day, in slices that stay within the statement timeout: those stored during it,
- * and of the later ones only those that the ledger or their unfinished state point to.
+ * Counts an account's tasks of one statement day by endpoint and state. An unfinished task keeps the day incomplete.
+ *
+ * <p>A task belongs to the day on which its event occurred, but its id tells when it was stored. So this class scans
+ * the ids of that day, in slices that stay within the statement timeout. Of the tasks that were stored later, such as a
+ * payment that was recovered next morning, it adds those that carry a ledger entry of the day or are unfinished.
  */
 final class DayTasks {
     /** Allows for clock skew between provider and gateway. */

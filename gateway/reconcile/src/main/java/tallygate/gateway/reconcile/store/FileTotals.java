@@ -15,7 +15,10 @@ import tallygate.gateway.reconcile.statement.Fee;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.Settlement;
 
-/** The row groups of statement files. They are summed when first needed, and again after a file's rows have changed. */
+/**
+ * Caches each statement file's sums in {@code statement_total}, as {@link RowGroup}s, so that reports need not read its
+ * rows. Whatever changes a file's rows clears {@code is_summed}, and the sums are computed again when next needed.
+ */
 final class FileTotals {
     static final String COLUMNS =
             "SELECT bill_day, kind, verdict, currency, fee_currency, net_currency, payout, row_count, gross_minor,"
@@ -43,13 +46,13 @@ final class FileTotals {
 
     private FileTotals() {}
 
-    /** Needs a transaction. */
+    /** The file's current sums. The session must be in a transaction. */
     static List<RowGroup> of(JdbcSession session, long file) throws SQLException {
         refresh(session, file);
         return session.prepare(COLUMNS + " WHERE file_id = ?", file).list(FileTotals::group);
     }
 
-    /** Needs a transaction. */
+    /** Sums the file again if its rows have changed. The session must be in a transaction, which holds the lock. */
     static void refresh(JdbcSession session, long file) throws SQLException {
         if (!session.prepare(LOCK, file)
                 .list(row -> row.getBoolean("is_summed"))

@@ -2,7 +2,12 @@ package tallygate.gateway.reconcile.store;
 
 import tallygate.gateway.jdbc.MultiRowSql;
 
-/** SQL for balance movements. */
+/**
+ * The SQL of {@link FundStore}. {@code fund_row} holds the movements of the merchant's balance at WeChat Pay or Alipay.
+ * Its {@code flow} is the movement's own id, and {@code business} the id of its payment or refund. {@link #MOVED} sums
+ * those movements by that id, and the {@code BOOKED} queries sum the payments and refunds in {@code statement_row} by
+ * the same id, for comparison.
+ */
 final class FundSql {
 
     static final MultiRowSql ADD = MultiRowSql.of("""

@@ -20,12 +20,17 @@ import tallygate.gateway.reconcile.StatementStore.StoredFile;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
-/** Queries movements of the provider balance. */
+/**
+ * Stores and reads the rows of <em>fund statements</em>, in which WeChat Pay and Alipay list every movement of the
+ * merchant's balance. Reconciliation compares them with the <em>trade statements</em>, which list payments and refunds:
+ * {@link #moved} and {@link #booked} give the two sides of a transaction. Neither reads the ledger.
+ */
 public final class FundStore {
 
     /**
      * A movement of the balance.
      *
+     * @param flow the provider's id of this movement
      * @param business the id of its payment or refund; may be empty
      * @param amountMinor negative for a debit
      * @param balanceMinor after the movement

@@ -43,7 +43,11 @@ import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 
-/** Stores statements, the pool of unmatched tasks, and certificates. */
+/**
+ * Implements {@link StatementStore}: statement files, their rows and match results, each reconciled day's certificate,
+ * and the <em>pool</em> of booked movements that no statement has listed yet. Most SQL is in {@link StatementSql}, and
+ * {@link Bookings} reads the ledger's side.
+ */
 public final class MySqlStatementStore implements StatementStore {
 
     private final Transactor transactor;
@@ -78,10 +82,12 @@ public final class MySqlStatementStore implements StatementStore {
             long done = session.prepare(StatementSql.LOCK_FILE, file.id())
                     .first(row -> row.getLong("lines_done"))
                     .orElseThrow(() -> new IllegalStateException("statement file " + file.id() + " is gone"));
+            // A fund statement that is imported again gets the rows that an earlier version dropped as duplicates.
             if (file.mayLackRows()) {
                 int added = FundStore.add(session, file, source, rows);
                 return added > 0 && session.update(StatementSql.COMPLETED, added, added, file.id()) == 1;
             }
+            // An interrupted import resumes after its last committed line.
             List<StatementRow> ahead =
                     rows.stream().filter(row -> row.line() > done).toList();
             if (ahead.isEmpty()) {

@@ -21,8 +21,12 @@ import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.store.LaneIds;
 
 /**
- * Keeps the discrepancies about double and late payments of reported orders in step with the ledger. An order is
- * checked after a report and after each of its tasks, if it has had more payments than its state allows.
+ * Opens and resolves the discrepancies about double and late payments of the orders that the shop has reported, without
+ * waiting for a statement. {@link UnwantedPayments} has the rules.
+ *
+ * <p>An order is <em>doubtful</em> if the ledger has more than one incoming entry for it, or any while it is closed or
+ * has failed. A doubtful order is queued in {@code order_check} after a report and after each of its tasks.
+ * {@link #step} finds the new tasks with a cursor that all nodes share, and then checks the queued orders.
  */
 public final class OrderCheckStore {
     /** With {@link #LATE_COMMITS}, it stays within the minute in which a payment is to be reported. */
@@ -81,7 +85,11 @@ public final class OrderCheckStore {
 
     private record Window(long lastId, boolean hasMore) {}
 
-    /** @param isListed an imported list has replaced the report, so the check only ends discrepancies */
+    /**
+     * @param mayBeOfTwoShops reports have named several accounts for this order number, so its payments are not
+     *     compared
+     * @param isListed an imported list has replaced the report, so the check only ends discrepancies
+     */
     private record Report(ShopOrder order, boolean mayBeOfTwoShops, boolean isListed) {}
 
     private final Transactor transactor;

@@ -27,7 +27,13 @@ import tallygate.gateway.reconcile.ShopOrder;
 import tallygate.gateway.reconcile.statement.OrderRow;
 import tallygate.gateway.task.TaskId;
 
-/** Order data across accounts: states reported by the shop, and payments through other accounts. */
+/**
+ * Stores what the shop says about its orders, through the API or in imported lists ({@code told_order}), and reads an
+ * order's payments across all accounts. Reconciliation compares the two, to find orders that are unpaid or paid twice.
+ *
+ * <p>An order that the shop calls paid is <em>unverified</em> until a run has found its money. A report of an open
+ * order starts the queries that ask providers whether it has been paid.
+ */
 public final class OrderStore {
     private static final String SAVE = """
         INSERT INTO told_order (order_no, status, closed_at, amount_minor, currency, pay_until, file_id, total, is_total_minor, account)
@@ -202,7 +208,11 @@ public final class OrderStore {
         }
     }
 
-    /** Like {@link #save}, for a report through the API. It also opens or ends the queries about the order. */
+    /**
+     * Like {@link #save}, for a report through the API. It also starts or ends the provider queries about the order.
+     *
+     * @return the accounts that will be asked about the order, or why none will
+     */
     public Asking report(Report report, AskableAccounts askable) {
         byte[] order = IdColumns.column(report.order());
         return transactor.transaction("report order", session -> {
@@ -220,6 +230,7 @@ public final class OrderStore {
             ShopOrder.State state = report.state().state();
             Optional<Earlier> same = earlier.filter(one -> one.state() == state);
             if (state == ShopOrder.State.OPEN) {
+                // Repeating a report does not restart its queries, unless the earlier report could start none.
                 if (same.filter(one -> !one.mayAsk()).isPresent() && askable.isOn() && !questions.isReported()) {
                     return new Asking.None(NotAsked.REPORTED_EARLIER);
                 }

@@ -41,7 +41,15 @@ import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.store.LongIds;
 
-/** Queries an account's statements across days, for payouts and the reports of a period. */
+/**
+ * The queries and records of reconciliation that span days: the sums of statement rows, payouts, balances and closed
+ * periods for the finance reports, and the searches for days that need another run. In all methods, {@code source} is
+ * the account's name.
+ *
+ * <p>A <em>certificate</em> is the stored result of reconciling one endpoint's day. A discrepancy is <em>accepted</em>
+ * if a user has resolved it, and its delivery is <em>approved</em> if an operator has asked for its row to be
+ * delivered.
+ */
 public final class ReportStore {
     private static final String STALE_FILES = """
         SELECT id FROM statement_file
@@ -111,7 +119,7 @@ public final class ReportStore {
     private static final String INCOMPLETE =
             CertificateSql.LATEST + " AND c.is_complete = 0 AND c.confirmed_at > UTC_TIMESTAMP(3) - INTERVAL 100 DAY";
 
-    /** A delivery that is merely retried has changed nothing. */
+    /** The two halves of {@link #changedDays}. A delivery that is merely retried does not count as a change. */
     private static final String CHANGED_DAYS = """
         SELECT d.source, d.bill_day, MAX(IF(c.changed_at > d.seen_at, c.changed_at, NULL)) AS last_change,
                MAX(d.kind IN ('callback-missing', 'refund-unknown', 'refund-without-payment', 'dispute-unknown', 'refund-failed')) AS lacks_money

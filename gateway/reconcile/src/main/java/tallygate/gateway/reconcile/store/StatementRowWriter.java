@@ -34,8 +34,10 @@ import tallygate.gateway.reconcile.statement.Settlement;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
 /**
- * Stores a batch of one file's rows in the caller's transaction. A movement that the account has already is only
- * completed.
+ * Stores a batch of one file's rows in the caller's transaction, so that each movement has one row however many
+ * overlapping files list it. If {@link SameMovement} finds that the account has the movement already, the stored row
+ * only gains what the new one adds, such as its payout. If that row was imported under another day but belongs to this
+ * file's day, it moves to this file.
  */
 final class StatementRowWriter {
     private static final int SAME_ID_MAX = 1000;
@@ -132,7 +134,10 @@ final class StatementRowWriter {
                         .count();
     }
 
-    /** The first file's order stays. That matters only where no webhook names the order, as after a recovery. */
+    /**
+     * Opens {@code order-conflict} if two uploads give one movement different orders. The first file's order stays.
+     * That matters only where no webhook names the order, as after a recovery, so only then is it reported.
+     */
     private void reportOtherOrder(StoredStatementRow before, StatementRow row) throws SQLException {
         String first = before.row().ids().order();
         String second = row.ids().order();

@@ -4,7 +4,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import tallygate.gateway.jdbc.MultiRowSql;
 
-/** SQL for statement files, their rows and the pool of unmatched tasks. */
+/**
+ * SQL for statement files ({@code statement_file}), their rows ({@code statement_row}), and the booked movements that
+ * no statement has listed yet ({@code statement_pool}). In these tables, {@code source} is the account,
+ * {@code bill_day} the statement day, {@code verdict} a row's match result, and {@code word} its type or status at the
+ * provider. {@code is_summed = 0} marks a file's cached sums as outdated.
+ */
 public final class StatementSql {
     static final String FILE_COLUMNS = """
         SELECT id, sha256, format, file_name, bill_day, status, rows_new, rows_known, covers_day, ended_at, contents
@@ -32,7 +37,10 @@ public final class StatementSql {
          WHERE id = ? AND lines_done = ?
         """;
 
-    /** Assignments take effect from left to right. */
+    /**
+     * Counts the rows that a repeated import has added as new instead of known. Assignments take effect from left to
+     * right.
+     */
     static final String COMPLETED = """
         UPDATE statement_file
            SET rows_new = rows_new + LEAST(rows_known, ?), rows_known = GREATEST(rows_known - ?, 0), ended_at = UTC_TIMESTAMP(3)

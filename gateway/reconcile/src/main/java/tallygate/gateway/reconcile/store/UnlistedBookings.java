@@ -20,13 +20,18 @@ import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.task.TaskId;
 
-/** Finds a day's entries that no statement row lists. Each step is a query of bounded size. */
+/**
+ * Finds an account's ledger entries of one day that move money and whose task no statement row is matched with. A
+ * reconciliation run lets them wait for later statements, and then reports them as missing at the provider. Each step
+ * is a query of bounded size.
+ */
 final class UnlistedBookings {
     private static final int PAGE = 5_000;
 
     /**
-     * Covers all accounts, so that a page is bounded. A reversal's row names the task of its payment without listing
-     * that payment.
+     * Reads a page of all accounts' entries, so that its cost is bounded, and marks this account's unlisted ones. A
+     * payment or refund counts as listed only by a payment or refund row, since a reversal's row names the task of its
+     * payment without listing that payment.
      */
     private static final String ENTRIES = """
         SELECT e.occurred_at, e.effect_key, e.corrects, e.overlong,
@@ -85,6 +90,10 @@ final class UnlistedBookings {
                 isCandidate);
     }
 
+    /**
+     * Checks the candidates against their whole payments, which drops voided and ignored movements, and against the
+     * rows of the task by which each movement is known now.
+     */
     private List<LocalPayment> unlisted(List<Scanned> entries) {
         Set<String> keys = entries.stream().map(Scanned::key).collect(Collectors.toSet());
         return transactor.read("unlisted bookings", session -> {

@@ -22,7 +22,9 @@ import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.reconcile.statement.TimeZones;
 
 /**
- * The layout of Alipay's bills. Lines that start with {@code #} state the account, the period, the end and the totals.
+ * The base of the parsers for Alipay's two statements, of trades and of balance movements. Lines that start with
+ * {@code #} state the account, the period, the end of the rows and the totals. A subclass parses the data rows. A file
+ * is refused if it lacks the end mark, or if its account, period or totals do not fit.
  */
 abstract class AlipayParser implements ReportParser {
     static final String CNY = "CNY";
@@ -37,6 +39,7 @@ abstract class AlipayParser implements ReportParser {
 
     abstract StatementRow parse(Cells cells) throws BadRowException;
 
+    /** Counts a row towards the footer's total of this name, such as 交易 (payments) or 退款 (refunds). */
     final void add(String total, long fen) {
         counts.merge(total, 1L, Long::sum);
         sums.merge(total, fen, Long::sum);

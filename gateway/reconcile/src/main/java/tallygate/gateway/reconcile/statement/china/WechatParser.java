@@ -15,7 +15,9 @@ import tallygate.gateway.reconcile.statement.ReportParser;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
 /**
- * The layout of WeChat Pay's bills: details, a summary header and one summary row. Several bills may follow each other.
+ * The base of the parsers for WeChat Pay's two statements, of trades and of balance movements. Each has detail rows,
+ * which a subclass parses, then a summary header and one summary row. Several statements may follow each other in one
+ * file. A file is refused if it lacks the summary, or if the details do not add up to it.
  */
 abstract class WechatParser implements ReportParser {
     static final String CNY = "CNY";
@@ -36,6 +38,7 @@ abstract class WechatParser implements ReportParser {
 
     abstract StatementRow parse(Cells cells) throws BadRowException;
 
+    /** Adds a detail row's value to the sums that these columns of the summary must equal. */
     final void add(BigDecimal value, String... totalColumns) {
         for (String column : totalColumns) {
             totals.merge(column, value, BigDecimal::add);

@@ -28,6 +28,11 @@ import tallygate.gateway.reconcile.statement.paypal.PayPalVocabulary.Column;
 /**
  * PayPal's activity download and monthly statement. Amounts are signed major units, and dates follow the account's
  * locale.
+ *
+ * <p>Type names are in the account's language too. So a row's kind comes from its event code, or else from its type
+ * name through {@link PayPalVocabulary}, or else from its sign and fee. A <em>memo</em> row, such as an authorisation
+ * or a cart item, moves no money. A row whose kind stays undecided gets all the effect keys that it may have, and
+ * reconciliation takes the kind from the ledger entry that has one of them.
  */
 public final class PayPalActivityParser extends FlatReportParser {
     private static final Set<String> MEMO = Set.of("memo", "mémo", "promemoria", "nota");
@@ -164,7 +169,7 @@ public final class PayPalActivityParser extends FlatReportParser {
         return isCredit && namesOnlyAnOrder ? RowKind.UNKNOWN : RowKind.OTHER;
     }
 
-    /** Of the balance since the row before, if that is the earlier one. */
+    /** How much the balance has changed since the currency's previous row. Empty unless the rows are oldest first. */
     private OptionalLong change(String currency, OptionalLong balance, Instant time) {
         isOldestFirst &= !time.isBefore(previous);
         previous = time;

@@ -30,6 +30,9 @@ import tallygate.signature.LetterCase;
 /**
  * PayPal's settlement (STL) and transaction detail (TRR) reports. The first field is the record type. Amounts are
  * unsigned hundredths in every currency, including yen.
+ *
+ * <p>SB is a transaction, and CH names the columns. RH, FH and SH start a report, a file and a section. RF and SF state
+ * the sums of a report and a section, RC and SC their row counts, and FF must end the file.
  */
 public final class PayPalSettlementParser implements ReportParser {
     private static final String DIRECTION = "Transaction Debit or Credit";

@@ -5,7 +5,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tallygate.gateway.reconcile.statement.Columns;
 
-/** The words of PayPal's downloads that ids and amounts cannot replace. */
+/**
+ * The column names, statuses and transaction types of PayPal's downloads, which are in the account's language.
+ * {@link PayPalActivityParser} uses them to find its columns, and to turn a type's name into PayPal's event code, such
+ * as "Rückzahlung" into T1107. {@link PayPalRows} then derives the kind of row from that code.
+ */
 final class PayPalVocabulary {
     /** A column under each of its names. */
     enum Column {
