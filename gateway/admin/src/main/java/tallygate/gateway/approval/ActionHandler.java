@@ -16,6 +16,10 @@ import tallygate.gateway.task.TaskId;
 /**
  * The rules of one action that is subject to approval. {@link MySqlApprovalStore} calls the methods inside the
  * transaction of the request or the decision, and writes the audit entries.
+ *
+ * <p>A request calls {@link #propose} and stores the {@link #fingerprint}. An approval calls {@link #execute} only if
+ * the fingerprint is still the same and the request {@link #applies}. Otherwise the request is <em>outdated</em>, and
+ * is closed without effect.
  */
 abstract class ActionHandler<A extends OperatorAction> {
     /**
@@ -110,7 +114,10 @@ abstract class ActionHandler<A extends OperatorAction> {
 
     void declined(JdbcSession session, Approval.Action target) throws SQLException {}
 
-    /** Runs for a request that was outdated, declined or has expired. Reports what its requester had already done outside the gateway. */
+    /**
+     * Runs for a request that was outdated, declined or has expired. A handler can report here what the requester had
+     * already done outside the gateway, such as booking money in the shop.
+     */
     void notExecuted(JdbcSession session, Approved request) throws SQLException {}
 
     static Approval.Action onTask(String name, TaskId task) {

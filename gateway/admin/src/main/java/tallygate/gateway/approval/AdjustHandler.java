@@ -45,7 +45,14 @@ import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.store.LaneIds;
 
-/** Enters a movement by hand. It becomes an event of the gateway's own, which is booked and routed like any other. */
+/**
+ * Carries out an adjustment: a movement of money that an operator enters by hand. It becomes an event of the gateway's
+ * own, which is booked and routed like any other.
+ *
+ * <p>The same plan is made for the request and again at its approval. It has one of three results. The movement is new;
+ * or it <em>restores</em> a voided movement of the same kind and amount, which the operator says the shop has; or the
+ * ledger may have the money already, so its tasks are held and a discrepancy asks (a <em>question</em>).
+ */
 final class AdjustHandler extends ActionHandler<Adjust> {
     private static final String NAME = "ledger-adjust";
 
@@ -75,8 +82,10 @@ final class AdjustHandler extends ActionHandler<Adjust> {
     private record NotEntered(long task, String kind, Money amount) {}
 
     /**
+     * @param actions what to write beside the tasks, including any question
      * @param obstacle why the adjustment is refused
-     * @param payments those that it names, and those of its order unless it names its payment
+     * @param payments the payments whose change outdates the request: those that the adjustment names, and those of its
+     *     order unless it names its payment
      */
     private record Plan(
             List<NewTask> tasks,
@@ -97,6 +106,7 @@ final class AdjustHandler extends ActionHandler<Adjust> {
         this.cipher = cipher;
     }
 
+    /** Words what the approver sees: the entry, where it is delivered, and a warning if a refund exceeds its order. */
     @Override
     public Proposal propose(JdbcSession session, Adjust action) throws SQLException {
         Plan plan = plan(session, action).orElseThrow(() -> refused("there is no endpoint " + action.endpoint()));
@@ -267,8 +277,8 @@ final class AdjustHandler extends ActionHandler<Adjust> {
     }
 
     /**
-     * The shop has the money by hand, and the ledger does not know. Whatever the provider has reported meanwhile, or
-     * reports later, is delivered on top of it.
+     * Opens a discrepancy if the requester said that the shop has the money. The shop then has it by hand and the
+     * ledger does not know, so whatever the provider has reported meanwhile, or reports later, is delivered on top.
      */
     @Override
     void notExecuted(JdbcSession session, Approved request) throws SQLException {

@@ -25,8 +25,12 @@ import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.store.OperatorUpdates;
 
 /**
- * Stores whether a doubted response is a success or a failure. The discrepancy of a failure stays open while
- * deliveries or sagas count as done on it.
+ * Stores an operator's answer to the discrepancy {@code success-doubted}: whether a 2xx response with an unfamiliar
+ * <em>form</em> (its body without the values that vary) is a success or a failure.
+ *
+ * <p>A success resolves the discrepancy. A failure is retried from now on, and its discrepancy stays open while
+ * deliveries or sagas still count as done on it; the answer can have those deliveries resent. {@code FIRST_FAILURE}
+ * makes this form the success, and the first form of the route or step, which was assumed to be one, a failure.
  */
 final class AnswerDoubtHandler extends ActionHandler<AnswerDoubt> {
     private static final String NAME = "discrepancy-answer";

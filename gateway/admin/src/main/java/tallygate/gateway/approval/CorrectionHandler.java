@@ -19,7 +19,9 @@ import tallygate.gateway.payment.store.Corrections;
 import tallygate.gateway.task.TaskId;
 
 /**
- * A correction of a task's payment. The approver sees the entries that it adds; any change of the payment outdates it.
+ * The base of the actions that correct a task's payment: voiding a movement, undoing a void, and moving the payment to
+ * another order. The approver sees the ledger entries that the correction would add. If the payment changes before the
+ * approval, the request is closed without effect.
  */
 abstract class CorrectionHandler<A extends OperatorAction> extends ActionHandler<A> {
     private static final int ENTRIES_MAX = 6;
@@ -29,7 +31,11 @@ abstract class CorrectionHandler<A extends OperatorAction> extends ActionHandler
         super(type, List.of(name), Permission.OPERATE);
     }
 
-    /** @param detail as the proposal has it */
+    /**
+     * The correction that a request's stored arguments describe.
+     *
+     * @param detail as the proposal has it
+     */
     abstract Correction correction(String detail);
 
     /** The state afterwards, for the audit log. */
@@ -38,7 +44,8 @@ abstract class CorrectionHandler<A extends OperatorAction> extends ActionHandler
     final Proposal propose(JdbcSession session, TaskId task, String detail, Sentence action) throws SQLException {
         Correction.Preview preview = Corrections.preview(session, true, task, correction(detail));
         List<Entry> booked = preview.standing();
-        // The task of a voided event keeps the order that its payment was moved from.
+        // The task of a voided event keeps the order that its payment was moved from. So the summary of an undo names
+        // only the new entries, and not the task's order.
         boolean isRestoring = correction(detail) instanceof Correction.UndoVoid
                 && !preview.entries().isEmpty();
         Sentence present = booked.isEmpty()

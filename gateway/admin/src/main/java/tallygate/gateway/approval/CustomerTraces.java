@@ -24,8 +24,9 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.intake.MySqlRejectedStore;
 
 /**
- * Finds what names the customer of a payment, but belongs to no order. It searches the stored requests themselves for
- * the customer's e-mail addresses and ids, so it needs no knowledge of a provider's other events. It takes no locks.
+ * For the erasure of a customer's data, finds the events without an order and the rejected requests that name the
+ * customer of a payment. It searches the stored requests themselves for the customer's e-mail addresses and ids, so it
+ * needs no knowledge of a provider's other events. It takes no locks.
  */
 final class CustomerTraces {
     /** A shorter id, such as 42, could as well be an amount. */
@@ -77,7 +78,7 @@ final class CustomerTraces {
         }
     }
 
-    /** Leaves out the customer's other payments, which are erased one by one. */
+    /** The ids of the tasks that name the customer. Leaves out their other payments, which are erased one by one. */
     List<Long> eventsWithoutOrder() throws SQLException {
         List<Long> events = new ArrayList<>();
         for (long id : search(PayloadRows::packed, WITHOUT_ORDER)) {
@@ -90,7 +91,7 @@ final class CustomerTraces {
         return events;
     }
 
-    /** Those that have not become tasks. */
+    /** The ids of the rejected requests that name the customer and have not become tasks since. */
     List<Long> rejectedRequests() throws SQLException {
         return search(MySqlRejectedStore.CONTENT::content, REJECTED);
     }

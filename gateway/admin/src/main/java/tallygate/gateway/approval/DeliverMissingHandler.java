@@ -11,7 +11,11 @@ import tallygate.gateway.jdbc.JdbcSession;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.OperatorAction.DeliverMissing;
 
-/** Lets the next run of a discrepancy's day deliver its statement row, if the webhook is still missing. */
+/**
+ * Approves the delivery of a payment that a statement lists but whose webhook never came. It only marks the
+ * discrepancy. The next reconciliation of that day books and delivers the statement's row, if the webhook is still
+ * missing. The request lapses if the webhook arrives or the discrepancy is resolved before the approval.
+ */
 final class DeliverMissingHandler extends ActionHandler<DeliverMissing> {
     private static final String NAME = "discrepancy-deliver";
     private static final String APPROVE_DELIVERY =

@@ -26,8 +26,12 @@ import tallygate.gateway.task.TaskId;
 import tallygate.signature.RawRequest;
 
 /**
- * Erases the requests of a payment and of its customer's events without an order, wherever they are stored: all of
- * them, or none while one is still needed.
+ * Erases a customer's personal data: the stored requests of one payment, and of that customer's events without an
+ * order, with every copy in attempts, conflicts, edits and sagas. Ids and amounts stay. It erases all of them, or none
+ * while an unfinished task or a saga that may run again still needs one.
+ *
+ * <p>A request's detail lists the events and rejected requests to erase, and then the state of the payment's payloads.
+ * If those payloads have changed by the approval, nothing is erased.
  */
 final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
     private static final String NAME = "payload-erase";
@@ -75,8 +79,8 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
         """;
 
     /**
-     * So may a saga whose {@code paid-but-undone} is open or about to open. The watch that follows a refund needs no
-     * payload.
+     * A rolled-back saga may also be run again while its discrepancy {@code paid-but-undone} is open or about to open.
+     * A row with {@code check_at} only watches the order after a refund, which needs no payload.
      */
     private static final String PAID_BUT_UNDONE = """
         SELECT 1 FROM saga_undone WHERE saga_row = ? AND check_at IS NULL
@@ -85,7 +89,7 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
         """;
 
     /**
-     * Those that the task has started, and those that the shop has started for its order. A saga that has started
+     * The sagas that the task has started, and those that the shop has started for its order. A saga that has started
      * without an order keeps none when its task gets one.
      */
     private static final String SAGAS = """
@@ -155,7 +159,10 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
                         .append(TaskAmounts.summary(session, List.of(task))));
     }
 
-    /** A rejected request may be a genuine payment, of which it is the only record. */
+    /**
+     * Returns the rejected requests to erase. One may be the only record of a genuine payment, so if any name the
+     * customer, the erasure is refused until the operator has chosen among them.
+     */
     private static List<Long> confirmed(List<Long> found, Optional<List<Long>> chosen) {
         if (chosen.map(found::containsAll).orElse(found.isEmpty())) {
             return chosen.orElse(List.of());
@@ -304,7 +311,10 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
         session.update(EMPTY_CONFLICTS, RequestBytes.whole(RequestBytes.NO_REQUEST), task);
     }
 
-    /** Leaves a neighbour only its own event, or no payload if that cannot be separated from the erased ones. */
+    /**
+     * Removes the erased events from a task of another payment that came in the same request. That task keeps only its
+     * own event, or no payload if its event cannot be separated from the erased ones.
+     */
     private void eraseBatchRequest(JdbcSession session, LockedTask other, List<LockedTask> erased) throws SQLException {
         RawRequest request = other.content().request();
         byte[] event = other.content().content();

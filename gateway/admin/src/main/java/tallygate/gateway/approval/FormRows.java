@@ -20,7 +20,14 @@ import tallygate.gateway.response.StoredForm;
 import tallygate.gateway.response.StoredForm.Verdict;
 import tallygate.gateway.task.EffectKeys;
 
-/** Reads, reports and decides forms inside the caller's transaction. */
+/**
+ * The SQL for learning which 2xx responses mean success, inside the caller's transaction.
+ *
+ * <p>A <em>responder</em> is a route or a saga's step, and a <em>form</em> is a response's body without the values that
+ * vary. {@code response_form} has each responder's forms with their verdict: success, failure or doubted.
+ * {@code doubted_response} has a row for each delivery or saga that counted as done on a doubted form. A discrepancy
+ * lists those rows, and asks an operator for the verdict.
+ */
 public final class FormRows {
     static final String COLUMNS = "is_step, sender, number, form, verdict, is_first, source, payload_key";
 
@@ -47,7 +54,10 @@ public final class FormRows {
     private static final String DECIDE =
             "UPDATE response_form SET verdict = ?, is_first = ? WHERE id = ? AND verdict = ?";
 
-    /** A row is written just before its delivery's outcome. One that was sent again since has another epoch. */
+    /**
+     * The deliveries that still count as done on a form. Their row is written just before the outcome, so the task may
+     * still be processing. A task that was sent again since has another epoch, and is left out.
+     */
     private static final String DELIVERIES = """
         SELECT d.task_id, d.saga_id, d.sample, d.payload_key, t.biz_id, t.source, t.amount_minor, t.currency, t.payment_flags, t.payment_facts,
                CONCAT(t.status, '.', t.lease_epoch, '.', t.retry_count) AS version
@@ -67,7 +77,10 @@ public final class FormRows {
          ORDER BY s.id
         """;
 
-    /** A success leaves no row, so these are all of the route's movements that did not get a doubted response. */
+    /**
+     * Adds the rows for a form that had counted as success. A success leaves no row, so this takes the route's
+     * deliveries of live money since the form was learnt, except those that got a doubted response.
+     */
     private static final String DELIVERIES_OF_SUCCESS = """
         INSERT INTO doubted_response (form_id, task_id, saga_id, lease_epoch)
         SELECT ?, t.id, '', t.lease_epoch
@@ -174,7 +187,11 @@ public final class FormRows {
                 .number();
     }
 
-    /** @return false if all of the form's doubts were reported already */
+    /**
+     * Notes that the form's discrepancy covers all its rows of {@code doubted_response}.
+     *
+     * @return false if all were reported already
+     */
     public boolean markReported(StoredForm form) throws SQLException {
         return session.update(MARK_REPORTED, id(form)) > 0;
     }
@@ -193,7 +210,10 @@ public final class FormRows {
         return report.isPresent();
     }
 
-    /** The caller holds the {@link #lock}. A form that ceases to be a success gets the deliveries or sagas since. */
+    /**
+     * Stores a verdict; the caller holds the {@link #lock}. If the form had counted as success, the deliveries or sagas
+     * that may have got it are now recorded as doubted, so that a discrepancy can list them.
+     */
     public void decide(StoredForm form, Verdict verdict) throws SQLException {
         if (form.verdict() == verdict) {
             return;

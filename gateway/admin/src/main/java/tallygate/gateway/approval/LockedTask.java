@@ -15,7 +15,13 @@ import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 import tallygate.signature.HashAlgorithm;
 
-/** A task with its payload, under its row lock. */
+/**
+ * A task with its decrypted payload, read under its row lock for an edit or an erasure of that payload.
+ *
+ * @param binding the columns to which the payload's encryption is bound
+ * @param isEnded it is delivered or was ended unsent, which an erasure requires
+ * @param needsOperator it is failed or held, which an edit requires
+ */
 record LockedTask(
         TaskContent content, PayloadRows.RowBinding binding, String version, boolean isEnded, boolean needsOperator) {
     private static final String TASK = """

@@ -31,7 +31,14 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.store.LaneIds;
 import tallygate.signature.HashAlgorithm;
 
-/** Stores approval requests and has the {@link ActionHandler} of an approved one execute it. */
+/**
+ * Stores the requests for actions that need a second user, and has the {@link ActionHandler} of an approved one execute
+ * it in the transaction of the decision. If approvals are switched off, a request is approved as it is stored.
+ *
+ * <p>Two hashes make sure that what runs is what was requested. The <em>digest</em> covers the request's own row, and
+ * the <em>fingerprint</em> the state of its object, such as a payment. If either differs at the approval, the request
+ * is outdated ({@code OVERTAKEN}) and is closed without effect.
+ */
 public final class MySqlApprovalStore implements ApprovalStore {
     private static final String REQUEST = """
         INSERT INTO approval (action, object_type, object_id, detail, effect, requested_by, reason, expires_at,
@@ -71,6 +78,7 @@ public final class MySqlApprovalStore implements ApprovalStore {
             "SELECT id FROM approval WHERE status = {approval.open} AND expires_at > UTC_TIMESTAMP(3) ORDER BY id DESC"
                     + " LIMIT 200";
 
+    /** The adjustments that expired undecided in the last week, and were not requested again. */
     private static final String EXPIRED = """
         SELECT a.id FROM approval a
          WHERE a.status = {approval.open} AND a.action = 'ledger-adjust'

@@ -22,8 +22,12 @@ import tallygate.gateway.response.StoredForm;
 import tallygate.gateway.response.StoredForm.Verdict;
 
 /**
- * The tables {@code response_form} and {@code doubted_response}. Doubts are written and reported under a shared lock
- * on their form's row, so an operator's answer sees all of them.
+ * Stores the <em>forms</em> of the 2xx responses of routes and saga steps: their bodies without the values that vary.
+ * {@code response_form} says whether each form is a success, a failure or doubted. {@code doubted_response} has the
+ * <em>doubts</em>: the deliveries and sagas that counted as done on a doubted form, which a discrepancy reports to an
+ * operator.
+ *
+ * <p>Doubts are written and reported under a shared lock on their form's row, so an operator's answer sees all of them.
  */
 public final class MySqlFormStore implements FormStore, FormReports {
     private static final String ALL = """

@@ -19,8 +19,9 @@ import tallygate.gateway.text.AmountText;
 import tallygate.signature.HashAlgorithm;
 
 /**
- * Rebuilds a damaged payment. The detail is a digest of the preview and then the order, so any other result outdates
- * the request.
+ * Rebuilds a stored payment that disagrees with its events or ledger entries. The request stores a digest of the
+ * preview that the approver sees, followed by the order number. If a new preview differs at the approval, nothing is
+ * done.
  */
 final class RebuildHandler extends ActionHandler<RebuildPayment> {
     private static final String NAME = "ledger-rebuild";

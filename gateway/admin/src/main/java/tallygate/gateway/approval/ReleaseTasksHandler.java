@@ -14,7 +14,10 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.store.OperatorUpdates;
 
-/** Releases tasks that a revoked key may have signed, each only in the version that the requester saw. */
+/**
+ * Releases tasks that were stopped because they arrived under a revoked signing key and may be forged. A task is
+ * released only if it still has the version ({@code status.epoch.retries}) that the requester saw.
+ */
 final class ReleaseTasksHandler extends ActionHandler<ReleaseTasks> {
     private static final String ONE = "task-release";
     private static final String SOME = "tasks-release";

@@ -14,7 +14,12 @@ import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.store.OperatorUpdates;
 
-/** Takes back "the shop has it", and delivers the standing entry under its key. */
+/**
+ * Delivers a task that an operator had ended by hand, which declared that the shop has its money. Example: a failed
+ * delivery of 50.00 was resolved, but nobody booked it in the shop. The task becomes pending again, and delivers its
+ * ledger entry under the same idempotency key. {@link HandDeliveries} refuses this if, for example, the entry has been
+ * corrected since.
+ */
 final class TakeBackHandler extends ActionHandler<TakeBack> {
     private static final String NAME = "task-take-back";
 

@@ -11,9 +11,12 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.jdbc.JdbcSession;
 
 /**
- * Traces the access that was granted with a password or a token, in the transaction that takes it away. Users are
- * traced through the audit log, which every version writes. That has only a token's name, so a user may be named
- * because of another token of the same name.
+ * Finds the access that was granted with a password or a token, in the transaction that resets or revokes it. If the
+ * secret has leaked, its holder may have made tokens, added users, and made more tokens as those users. The tokens that
+ * certainly come from the secret are revoked on request; the others, and the users, are only reported.
+ *
+ * <p>Users are traced through the audit log, which every version writes. That has only a token's name, so a user may be
+ * named because of another token of the same name.
  */
 final class Grants {
     private static final String CHANGES = """
@@ -59,6 +62,7 @@ final class Grants {
         tokens.addAll(made.all());
         Set<String> added = new TreeSet<>();
         Set<String> changed = new TreeSet<>();
+        // Oldest first: once the holder has added a user, what that user and their tokens do is the holder's too.
         for (Change change : changes()) {
             if (users.contains(change.user()) || !isByItsHolder(change)) {
                 continue;

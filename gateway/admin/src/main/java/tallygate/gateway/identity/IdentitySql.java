@@ -59,7 +59,10 @@ public final class IdentitySql {
          WHERE id = ?
         """;
 
-    /** Only an ID token without a role writes {@code session-end} about a user. Others write it about a session. */
+    /**
+     * Whether the identity provider has given the user no role since their last sign-in. Only that case audits
+     * {@code session-end} about a user; any other end of a session is audited about the session.
+     */
     static final String HAS_NO_ROLE = """
         SELECT action = 'session-end' AS has_no_role
           FROM audit_log
@@ -101,8 +104,10 @@ public final class IdentitySql {
     static final String UNREVOKED_TOKEN = "SELECT 1 FROM api_token WHERE id = ? AND revoked_at IS NULL";
     static final String NOW = "SELECT UTC_TIMESTAMP(3) AS at_time";
 
+    /** Marks a token whose maker the identity provider has demoted, so that the console tells the admins. */
     public static final String NOTICE = "UPDATE api_token SET notice_at = UTC_TIMESTAMP(3) WHERE id = ?";
 
+    /** The tokens marked in the last week, except those that were revoked afterwards or replaced by name. */
     static final String NOTICED = ALL_TOKENS + """
          WHERE notice_at > UTC_TIMESTAMP(3) - INTERVAL 7 DAY AND (revoked_at IS NULL OR revoked_at <= notice_at)
            AND NOT EXISTS (SELECT 1 FROM api_token later

@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.gateway.jdbc.JdbcSession;
 
-/** Decides whether the maker of an approval request still has the right to it. */
+/**
+ * Decides whether the user or token behind an approval request still has the right to it. If not, the request can only
+ * be declined.
+ */
 public final class RequesterRights {
     private static final String REQUEST = "SELECT requested_by, maker_token, requested_at FROM approval WHERE id = ?";
 
@@ -17,7 +20,9 @@ public final class RequesterRights {
     private RequesterRights() {}
 
     /**
-     * True for a requester that is neither a user nor a stored token, such as the management token.
+     * A user must still have the permission, and a token must not be revoked. The user, or the token's maker, must also
+     * not have lost their role at the identity provider. True for a requester that is neither a user nor a stored
+     * token, such as the management token.
      *
      * @param needsApproval false if approvals are switched off. A token then acts alone, and so is not held up by its
      *     maker's identity provider.

@@ -7,13 +7,17 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.jdbc.JdbcSession;
 import tallygate.gateway.runtime.StoreException;
 
-/** Checks and takes away rights, in the caller's transaction. */
+/**
+ * Changes users' roles and status in the caller's transaction, and revokes the tokens that a user has made and that
+ * then exceed the user's permissions. It also checks that whoever changes access is still allowed to.
+ */
 public final class Rights {
     private Rights() {}
 
     /**
-     * Begins a change of access. Such changes take turns, by a lock on the first user. Otherwise a leaver's request
-     * that was authenticated just before their disabling could enable them again, or make a token that it has missed.
+     * Begins a change of users or tokens. Such changes take turns, by a lock on the first user's row, and check their
+     * actor again under it. Otherwise a request that an admin sent just before being disabled could enable that admin
+     * again, or make a token that the disabling has missed.
      *
      * @throws StoreException REFUSED if the actor may no longer manage users
      */
@@ -42,7 +46,10 @@ public final class Rights {
                         .isPresent();
     }
 
-    /** True from an ID token that gives the user no role until their next sign-in. The stored role stays meanwhile. */
+    /**
+     * True if the identity provider's last ID token mapped the user to no role, until the user next signs in. The
+     * stored role stays meanwhile.
+     */
     public static boolean hasNoRole(JdbcSession session, String user) throws SQLException {
         return session.prepare(IdentitySql.HAS_NO_ROLE, user)
                 .first(row -> row.getBoolean("has_no_role"))

@@ -59,6 +59,8 @@ public final class TokenExpiryMonitor {
         Duration life = Duration.between(token.createdAt(), end);
         Duration left = Duration.between(now, end);
         boolean isExpired = token.isExpired(now);
+        // No alert for a token that lives under a day, is not yet in its last week (or last fifth, if that is shorter),
+        // has not been used lately, or has been replaced.
         if (life.compareTo(DAY) < 0
                 || left.compareTo(Collections.min(List.of(WEEK, life.dividedBy(5)))) > 0
                 || used.isBefore(now.minus(isExpired ? STILL_PRESENTED : WEEK))

@@ -118,7 +118,10 @@ public final class TokenOwnership {
         return ownersById.getOrDefault(token.id(), Set.of());
     }
 
-    /** What it does to a user's tokens to be left with these permissions. */
+    /**
+     * The user's valid tokens that exceed these permissions, as after a demotion. Only those that the user has
+     * certainly made are to be revoked. Tokens of the shop, and those with another possible maker, are listed and stay.
+     */
     public AffectedTokens exceeding(String user, Set<Permission> rights) {
         List<AccessToken> revoked = new ArrayList<>();
         List<AccessToken> shop = new ArrayList<>();

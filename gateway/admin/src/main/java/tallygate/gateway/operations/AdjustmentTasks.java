@@ -43,14 +43,14 @@ public final class AdjustmentTasks {
     }
 
     /**
-     * That of the main route first.
+     * Makes the adjustment's tasks, with that of the endpoint's main route first.
      *
      * @param restores whether it undoes the void of the movement that it reports
      */
     public List<NewTask> of(OperatorAction.Adjust adjustment, Target endpoint, boolean restores) {
         PaymentEvent event = event(adjustment, Fact.ADJUSTMENT_PREFIX + newIds.get());
-        // A route that selects by event type would get the provider's event, so it too must be known to have the
-        // movement.
+        // A route that selects by event type would get the provider's event if that still came. So if the shop has the
+        // money, such a route gets a task too, which records that it has the movement.
         EventRouting routing = adjustment.isInShop() ? endpoint.routing().withAnyType() : endpoint.routing();
         return routing.route(endpoint.account(), event, EventRouting.Origin.SINGLE).stream()
                 .map(routed -> new NewTask(

@@ -7,9 +7,10 @@ import java.util.regex.Pattern;
 import tallygate.callback.Sentence;
 
 /**
- * What an audit entry about a decided request says, for pages.
+ * Parses the audit entry of a decided approval request for display. Its text is, for example, {@code approval 7 asked
+ * by ann: DONE; status=pending}.
  *
- * @param outcome {@code DONE}, {@code REFUSED} or {@code OVERTAKEN}
+ * @param outcome {@code DONE}, {@code REFUSED}, or {@code OVERTAKEN} if the object had changed and nothing was done
  * @param change what the action has changed; may be empty
  */
 public record AuditedDecision(long request, String requester, String outcome, String change) {

@@ -7,6 +7,7 @@ import tallygate.callback.Sentence;
  * A retry or replay of a fixed set of tasks, run in stages.
  *
  * @param cause what the tasks have in common
+ * @param resendsDelivered it includes delivered tasks, so it is subject to approval however small it is
  */
 public record BulkJob(
         long id,
@@ -23,7 +24,12 @@ public record BulkJob(
      */
     public record Plan(String requestedBy, String reason, int pace, boolean hasCanary) {}
 
-    /** The counts sum to the number of planned tasks. */
+    /**
+     * The counts sum to the number of planned tasks.
+     *
+     * @param sent made pending again, and without a result yet
+     * @param skipped not sent because they had changed, or ended by hand after they were sent
+     */
     public record Progress(int toGo, int sent, int done, int failed, int skipped) {
         public int total() {
             return toGo + sent + done + failed + skipped;
@@ -41,7 +47,7 @@ public record BulkJob(
         DROPPED
     }
 
-    /** The cumulative task count at which the current stage ends. */
+    /** How many tasks may have been started so far. With a canary: 1, then 11 once one has ended, then all. */
     public int stageEnd() {
         if (!plan.hasCanary()) {
             return progress.total();

@@ -23,7 +23,11 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.store.OperatorUpdates;
 
-/** Bulk jobs. All progress is committed, so any node can continue a job after a crash. */
+/**
+ * Stores bulk jobs, which retry failed tasks or replay delivered ones. Planning fixes a job's tasks as rows of
+ * {@code bulk_item}. An item goes from waiting to sent when its task is made pending for the ordinary workers, and to
+ * done, failed or skipped when that task ends. All progress is committed, so any node can continue a job after a crash.
+ */
 public final class BulkStore {
     /** Larger jobs need approval. */
     public static final int APPROVAL_THRESHOLD = 100;
@@ -108,7 +112,10 @@ public final class BulkStore {
          WHERE job_id = ? AND state = {item.waiting} ORDER BY seq LIMIT ?
         """;
 
-    /** An epoch of -1 stands for a bulk retry, which takes failed tasks only. */
+    /**
+     * Locks an item's task if it may still be sent. A bulk retry, marked by an epoch of -1, takes failed tasks only. A
+     * replay also takes delivered ones, but none that was attempted again since the planning.
+     */
     private static final String LOCK_TASK = """
         SELECT status
           FROM async_task
@@ -299,6 +306,7 @@ public final class BulkStore {
             Optional<TaskStatus> before = session.prepare(LOCK_TASK, item.task(), item.epoch(), item.epoch())
                     .first(row -> TaskStatus.of(row.getInt("status")));
             var task = new TaskId(item.task());
+            // A forwarded webhook whose payment was voided or moved since would undo that correction in the shop.
             boolean isSent = before.isPresent()
                     && !Corrections.isOutdatedWebhook(session, task)
                     && OperatorUpdates.reopen(
@@ -332,7 +340,7 @@ public final class BulkStore {
                 row.instant("created_at")));
     }
 
-    /** A running job cannot end its stage while one of its tasks is held, such as a suspect. */
+    /** The job's stored note, or the held task that keeps a running job from ending its stage. */
     private static Sentence note(JdbcSession session, Row job) throws SQLException {
         Optional<TaskId> held = job.getInt("status") == BulkJob.State.RUNS.ordinal()
                 ? session.prepare(FIRST_HELD, job.getLong("id")).first(row -> new TaskId(row.getLong("id")))
@@ -349,6 +357,7 @@ public final class BulkStore {
         // An item that is sent between the two reads must not count as done.
         int[] counts = new int[5];
         session.prepare(COUNT, job, taken).forEach(row -> counts[row.getInt("state")] = row.getInt("total"));
+        // The indexes are item states: 1 is sent, 3 failed and 4 skipped.
         return new BulkJob.Progress(
                 total - taken, counts[1], taken - counts[1] - counts[3] - counts[4], counts[3], counts[4]);
     }

@@ -16,8 +16,9 @@ import tallygate.gateway.task.store.MySqlAdminStore;
 import tallygate.gateway.task.store.TaskEffects;
 
 /**
- * Reads only the columns needed to group failed tasks; ten thousand whole rows would take most of a second. Routes
- * share the limit, and an unused share passes to the next route.
+ * Reads the latest failed tasks for grouping them by cause. It reads only the columns that this needs; ten thousand
+ * whole rows would take most of a second. Routes share the limit, so that a flooded one cannot hide the others, and an
+ * unused share passes to the next route. The filter applies after the limit.
  */
 final class FailedRows {
     private static final String OF_LANE = """

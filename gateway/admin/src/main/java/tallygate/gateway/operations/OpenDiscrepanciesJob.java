@@ -33,7 +33,13 @@ import tallygate.gateway.response.Responder;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.text.ErrorText;
 
-/** Exports the number of unsettled discrepancies, and alerts while there are any: in one part for each place and kind. */
+/**
+ * Exports the number of unresolved discrepancies as a gauge, and keeps one alert open while there are any.
+ *
+ * <p>The alert is divided into <em>parts</em>, which channels and the console get in its place: one for each account
+ * and kind of discrepancy, with its orders and money. Some kinds alert only after a delay, because they often close by
+ * themselves.
+ */
 public final class OpenDiscrepanciesJob {
     public static final Duration INTERVAL = Duration.ofMinutes(1);
 
@@ -41,7 +47,8 @@ public final class OpenDiscrepanciesJob {
     private static final Duration INTERVAL_WHILE_OPEN = Duration.ofSeconds(10);
 
     /**
-     * A provider whose API fails is reported after a minute. That alert says more than a discrepancy about one event.
+     * How long to hold the alert back if all discrepancies are about events that are still being fetched from the
+     * provider. A provider whose API fails gets its own alert after a minute, which says more.
      */
     private static final Duration PROVIDER_ALERT_WAIT = Duration.ofSeconds(75);
 
@@ -103,7 +110,10 @@ public final class OpenDiscrepanciesJob {
         alerts.raise(whole);
     }
 
-    /** A doubted response belongs to its route or step, and any other discrepancy to its account. */
+    /**
+     * The parts for one account and kind. Discrepancies about an unfamiliar 2xx response ({@code success-doubted}) get
+     * one part for each route or saga step.
+     */
     private Stream<Alert> parts(Alert whole, DiscrepancyStore.Count count, List<DiscrepancyRow> newest) {
         List<DiscrepancyRow> rows = newest.stream()
                 .filter(row -> row.finding().source().equals(count.source())
@@ -125,6 +135,11 @@ public final class OpenDiscrepanciesJob {
                 .map(group -> part(whole, group, isPartial));
     }
 
+    /**
+     * Describes a group of discrepancies by its newest one, with the number of orders and the sum of their money.
+     *
+     * @param isPartial not all of the group was read, so the number is a lower bound
+     */
     private Alert part(Alert whole, List<DiscrepancyRow> newestFirst, boolean isPartial) {
         DiscrepancyRow newest = newestFirst.getFirst();
         DiscrepancyFinding finding = newest.finding();
@@ -185,7 +200,7 @@ public final class OpenDiscrepanciesJob {
     /** @param movement equal for deliveries that report the same money */
     private record Affected(String order, String movement, Optional<Money> money) {}
 
-    /** Newest first. A doubted form of response stands for all the orders that got it. */
+    /** The orders and money of a discrepancy, newest first. One about a 2xx response has all that got that response. */
     private Stream<Affected> affected(DiscrepancyRow row) {
         DiscrepancyFinding finding = row.finding();
         if (FormReport.responderOf(finding).isPresent()) {

@@ -6,7 +6,11 @@ import tallygate.gateway.task.RecoveredRequests;
 import tallygate.gateway.task.store.LaneIds;
 import tallygate.gateway.task.store.TaskStates;
 
-/** Console queries. Each scans a bounded range of one index. */
+/**
+ * The SQL of task searches, timelines, conflicts and the console's counters. Each query scans a bounded range of one
+ * index. A constant that begins with {@code WHERE} or {@code JOIN} completes a select on {@code async_task t}, and its
+ * {@code %s} takes the search's other conditions.
+ */
 public final class OperationsSql {
     /** Rows scanned per page. The next page continues from there. */
     static final int MAX_SCAN_BY_STATUS = 20_000;
@@ -30,7 +34,10 @@ public final class OperationsSql {
             + " AND (t.next_retry_time < ? OR t.id < ?) AND t.next_retry_time >= ?%s"
             + " ORDER BY t.next_retry_time DESC, t.id DESC LIMIT ?";
 
-    /** A task that has succeeded keeps the time of that in {@code next_retry_time}. */
+    /**
+     * The tasks that succeeded or had a failed attempt in a time range. A task that has succeeded keeps the time of
+     * that in {@code next_retry_time}.
+     */
     static final String ATTEMPTED = """
          WHERE t.id IN (SELECT id FROM (
                    SELECT id FROM async_task FORCE INDEX (k_due)
@@ -158,6 +165,7 @@ public final class OperationsSql {
          WHERE id = ? AND resolved_at IS NULL
         """;
 
+    /** Counts the newest tasks by status, with pending ones apart if they wait for a reason or a later time. */
     static final String TALLY = """
         SELECT status, status = {task.pending} AND (wait_reason <> {wait.none} OR next_retry_time > UTC_TIMESTAMP(3) AND lane <> %d) AS waits, COUNT(*) AS total,
                MIN(created_at) AS oldest, SUM(payment_flags & {flag.ignored} <> 0) AS ignored
@@ -172,7 +180,10 @@ public final class OperationsSql {
 
     static final String WAIT_FAILED = cappedCount("async_task WHERE status = {task.failed}");
 
-    /** Reads no task unless a key was ever revoked. A held task is due in two centuries. */
+    /**
+     * Counts the tasks that are held because they arrived under a revoked key. Reads no task unless a key was ever
+     * revoked. A held task is due in two centuries, so the index of due times finds it.
+     */
     static final String WAIT_SUSPECTS = cappedCount("""
         (SELECT id FROM key_revocation LIMIT 1) r
          STRAIGHT_JOIN async_task t FORCE INDEX (k_due)

@@ -30,16 +30,16 @@ public sealed interface OperatorAction {
     record DeliverMissing(long discrepancy, long amountMinor, Sentence summary) implements OperatorAction {}
 
     /**
-     * Says what the response of a {@code success-doubted} means.
+     * Answers the discrepancy {@code success-doubted}: says whether a receiver's unfamiliar 2xx body means success.
      *
-     * @param resends the deliveries of a failure are sent again
+     * @param resends for a failure, also sends the deliveries that got this response again
      */
     record AnswerDoubt(long discrepancy, Answer answer, boolean resends) implements OperatorAction {
         /** The names are stored with requests. */
         public enum Answer {
             SUCCESS,
             FAILURE,
-            /** This response is the success, and the first form a failure. */
+            /** This response is the success, and the first one of the route or step, assumed so far, is a failure. */
             FIRST_FAILURE;
 
             public String code() {

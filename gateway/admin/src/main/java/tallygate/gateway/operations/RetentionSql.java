@@ -5,7 +5,12 @@ import tallygate.gateway.encryption.BatchRequests;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.store.AdminSql;
 
-/** Retention statements. Each step covers a bounded range of the primary key. */
+/**
+ * The SQL with which {@link RetentionStore} removes expired data. To <em>empty</em> a row is to remove its payload and
+ * keep its ids and amounts. Most statements take a range of ids (after, up to) and the retention period. The
+ * {@code SKIP} statements note in {@code retention_skip} the rows of a range that cannot be emptied yet, so that later
+ * passes return to them.
+ */
 public final class RetentionSql {
     private static final String TASK_HAS_EXPIRED = """
         t.status IN ({task.success}, {task.compensated})
@@ -27,6 +32,7 @@ public final class RetentionSql {
            FOR UPDATE SKIP LOCKED
         """;
 
+    /** The next range of tasks that were created before the retention period. A task's id begins with its time. */
     public static final String WINDOW = """
         SELECT COALESCE(MAX(w.id), 0) AS last_id, COUNT(*) AS total
           FROM (SELECT id
@@ -141,7 +147,7 @@ public final class RetentionSql {
          WHERE a.expires_at < UTC_TIMESTAMP(3)
         """;
 
-    /** A rejected request that was accepted later is a copy of its task's. */
+    /** A rejected request that passed a later verification has become a task, and is only a copy of its payload. */
     static final String DELETE_ACCEPTED_REJECTIONS = """
         DELETE FROM rejected_callback
          WHERE result LIKE 'genuine%' AND verified_at < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
@@ -182,8 +188,10 @@ public final class RetentionSql {
         """;
 
     /**
-     * An operator's decision is stored on the task until it is booked, and {@code link_due} is set for that long. An ended
-     * webhook of a batch stays, because it must be reported whenever another task forwards their request.
+     * Deletes the tasks that ended before the retention period, with two exceptions. A task with {@code link_due} holds
+     * an operator's decision that is not booked yet. And on a route with {@code format: original}, an event that was
+     * ended unsent stays if it shares its request with others: it must be reported whenever another task forwards that
+     * request.
      */
     public static final String DELETE = """
         DELETE FROM async_task
@@ -193,7 +201,10 @@ public final class RetentionSql {
            AND next_retry_time < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
         """;
 
-    /** While another task of a batch may be unfinished, the row keeps it from forwarding the request a second time. */
+    /**
+     * A row of {@code batch_delivery} names the task that has forwarded a request with several events. It stays while
+     * another task of that request may be unfinished, which would otherwise forward the request a second time.
+     */
     public static final String DELETE_BATCH_SENDERS =
             deleteOrphans("batch_delivery") + """
                 AND NOT EXISTS (SELECT 1 FROM async_task t

@@ -13,11 +13,9 @@ import tallygate.gateway.jdbc.Row;
 import tallygate.gateway.jdbc.Transactor;
 
 /**
- * Removes the payloads, and later the rows, of finished tasks in small steps shared among nodes. Uses the database's
- * clock.
- *
- * <p>Expires old data in daily passes. Each step is a short transaction on finished tasks, under the lock of the pass's
- * row in {@code retention_mark}.
+ * Removes expired data: the payloads and later the rows of finished tasks, the payloads of finished sagas, and
+ * statement rows. Each has a daily pass of small steps, which any node may take. A step is a short transaction under
+ * the lock of the pass's row in {@code retention_mark}, and uses the database's clock.
  *
  * <p>Emptied tasks and sagas stay in their tables, and a pass must not read them again. So {@code emptied_id} records
  * how far emptying has come, and {@code retention_skip} lists the rows below it that had to keep their payload, such as
@@ -70,8 +68,8 @@ public final class RetentionStore {
     /**
      * Runs one step. Only successful and manually resolved tasks are affected.
      *
-     * @param age how long after its end, or for rows after its creation and its end, or for statements after their bill
-     *     day
+     * @param age the retention period. It counts from the end of a task or saga, for {@code ROWS} from both its
+     *     creation and its end, and for statements from their day
      * @param rowsMax how many rows are looked at
      * @param pause until the next step of any node
      */
@@ -175,7 +173,10 @@ public final class RetentionStore {
             return session.prepare(RetentionSql.WINDOW, after, age, rowsMax).one(IdWindow::read);
         }
 
-        /** Versions before 0.10.0 move only the cursor, and record nothing of what they skip. */
+        /**
+         * The id up to which rows are emptied or listed as skipped. The cursor cannot tell this: versions before 0.10.0
+         * move only the cursor, and record nothing of what they skip.
+         */
         private long emptiedId(String mark) throws SQLException {
             return session.prepare(RetentionSql.EMPTIED, mark).one(row -> row.getLong("emptied_id"));
         }

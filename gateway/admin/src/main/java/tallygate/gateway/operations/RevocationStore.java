@@ -21,11 +21,12 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.store.OperatorUpdates;
 
 /**
- * Key revocations and their progress in holding affected tasks.
+ * Stores the revocations of leaked signing keys, and stops the tasks that may be forged.
  *
- * <p>Marks the tasks that arrived since a key leaked as suspects, and holds the pending ones. The claim holds the others
- * when they become due. It scans by id, which grows with time, in audited transactions. Since that reaches the newest
- * tasks last, {@link #stopUnfinished} marks the unfinished ones ahead of it.
+ * <p>Each task that the endpoint has received since the leak is marked as a <em>suspect</em>, which is not sent until
+ * an operator releases it. Pending suspects are held here; the claim holds the others when they become due.
+ * {@link #step} scans by task id, which grows with time, in audited transactions. Since that reaches the newest tasks
+ * last, {@link #stopUnfinished} marks the unfinished ones ahead of it.
  */
 public final class RevocationStore {
     private static final String LIST = """
@@ -48,10 +49,12 @@ public final class RevocationStore {
           FROM (SELECT id, endpoint FROM async_task WHERE id > ? ORDER BY id LIMIT ?) w
         """;
     /**
-     * Leaves out what operators have caused: adjustments, corrections, and the entry that is repeated for a reversal. A
-     * task that was ended while it was held must not turn into a rejected forgery afterwards. One that is released
-     * already is marked again only if this revocation cannot have marked it: it lies ahead of the cursor, and has not
-     * changed since the revocation began.
+     * Selects the endpoint's tasks that are to become suspects. It leaves out what operators have caused: adjustments,
+     * corrections, and the entry that is repeated for a reversal. It also leaves out a task that was ended while it was
+     * held and not yet booked, which must not turn into a rejected forgery afterwards.
+     *
+     * <p>A released task is marked again only if an earlier revocation must have marked it: it lies ahead of this
+     * revocation's cursor, and has not changed since this revocation began.
      */
     private static final String NEEDS_MARK =
             """
@@ -213,6 +216,7 @@ public final class RevocationStore {
         if (window.ids().isEmpty() && !isLast) {
             return false;
         }
+        // The last step goes back over the latest ids, for tasks that were committed behind the cursor.
         long after = isLast ? Math.min(run.after(), TaskIds.firstOf(run.lateSince()) - 1) : run.after();
         long last = Math.max(run.after(), window.ids().lastId());
         session.update(MARK, run.endpoint(), run.after(), Params.text(run.began()), after, last);

@@ -14,12 +14,15 @@ import tallygate.gateway.task.DedupKey;
 import tallygate.gateway.task.TaskId;
 
 /**
- * What the API needs to know about a task before it takes the shop's word for it.
- *
- * <p>Reads where a task came from and whether it has left the gateway, and audits reported results.
+ * Reads what the API must know before it accepts the shop's report of a task's result: whether the shop submitted the
+ * task itself, and whether it was ever sent. The shop's token must not end a provider's payment that no receiver has
+ * seen. It also audits the reported results.
  */
 public final class ShopStore {
-    /** An imported task has no provider either, but may well be a provider's webhook. It has no digest. */
+    /**
+     * True for a task that the shop has made. A task imported from a previous system has no provider either, but may
+     * well be a provider's webhook. It is recognised by having no digest and being no newer than the import.
+     */
     private static final String IS_SUBMITTED = """
         t.provider = '' AND t.endpoint = '' AND t.effect_key IS NULL
         AND (t.content_digest <> ''
@@ -30,8 +33,10 @@ public final class ShopStore {
             "SELECT 1 FROM audit_log WHERE object_type = 'task' AND object_id = ? AND action = 'task-result'";
 
     /**
-     * An attempt leaves no row while it runs, if its node dies, if it is the first and succeeds, or if a result
-     * replaces it. The row of such a result looks like that of a refused connection, so its audit entry tells.
+     * Reads an {@link Unfinished}. A task counts as sent if it is running, has an unknown outcome, or has an attempt
+     * that the receiver answered. It also does if it has more attempts than rows of {@code task_attempt}: an attempt
+     * leaves no row while it runs, if its node dies, if it is the first and succeeds, or if a reported result replaces
+     * it. The row of such a result looks like that of a refused connection, so its audit entry is read instead.
      */
     private static final String UNFINISHED =
             """

@@ -21,7 +21,11 @@ import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.store.AdminSql;
 import tallygate.gateway.task.store.TaskRows;
 
-/** Reads what an operator must check after a key revocation. */
+/**
+ * Lists what an operator must check after a leaked signing key was revoked. A <em>suspect</em> is a task that the
+ * endpoint received since the leak, and that may be forged. The list has the suspects that nobody has released,
+ * rejected or voided yet, even delivered ones, and the running sagas that a suspect has started or paid.
+ */
 final class SuspectList {
     private static final String SPANS =
             "SELECT from_at, last_id, status = {revocation.done} AS is_done FROM key_revocation WHERE endpoint = ?"
@@ -85,7 +89,10 @@ final class SuspectList {
                 spans.stream().allMatch(Span::isDone)));
     }
 
-    /** Oldest first, with those joined that overlap. A running revocation has marked tasks beyond its cursor. */
+    /**
+     * The ranges of task ids that the endpoint's revocations cover, oldest first, with overlapping ones joined. The
+     * range of a running revocation has no end, since it has marked tasks beyond its cursor.
+     */
     private static List<Span> spans(JdbcSession session, String endpoint) throws SQLException {
         List<Span> spans = new ArrayList<>();
         session.prepare(SPANS, endpoint).forEach(row -> {
@@ -102,7 +109,10 @@ final class SuspectList {
         return spans;
     }
 
-    /** A task does not show that its event was rejected on another route. */
+    /**
+     * Drops the tasks whose event was rejected on another route, unless they are held. Only the payment shows that, not
+     * the task.
+     */
     private static List<TaskRow> withoutRejected(JdbcSession session, List<TaskRow> tasks) throws SQLException {
         Map<String, Set<String>> ids = tasks.stream()
                 .collect(Collectors.groupingBy(

@@ -25,9 +25,12 @@ import tallygate.gateway.task.store.LaneIds;
 import tallygate.gateway.task.store.TaskRows;
 
 /**
- * Scans one index from a cursor: by status, arrival or order number. Other filters discard rows during the scan, so it
- * stops after a fixed number of rows and returns a cursor. For a status within a time range it scans the smaller of the
- * two; the cursor records which.
+ * Reads one page of a filtered task search. It scans one index from a cursor: by order number if the filter has a
+ * prefix, by status and due time if it has a status, and otherwise by arrival. For a status within a time range it
+ * scans the smaller of the last two; the cursor records which.
+ *
+ * <p>The other filters discard rows during the scan. So it stops after a fixed number of rows, and may return a short
+ * or empty page with a cursor to go on from.
  */
 final class TaskIndexScan {
     private static final Comparator<TaskRow> LATEST_FIRST = Comparator.comparing(TaskRow::nextRetryTime)
@@ -134,6 +137,7 @@ final class TaskIndexScan {
         if (search.filter().orderPrefix().isPresent()) {
             return byOrderPrefix(search.filter().orderPrefix().get().getBytes(StandardCharsets.UTF_8));
         }
+        // Try a short scan first, and the full one only if that stops before the page is full.
         int near = OperationsSql.INITIAL_SCAN_FACTOR * search.limit();
         FoundTasks found = isByStatus ? byStatus(near, search.limit() + 1) : byArrival(near);
         if (!found.isBounded()) {
@@ -174,6 +178,8 @@ final class TaskIndexScan {
     }
 
     /**
+     * The status index is ordered within each lane, so this scans a share of every lane and merges the results.
+     *
      * @param rows rows to scan across all lanes
      * @param minPerLane the minimum per lane
      */
@@ -194,7 +200,8 @@ final class TaskIndexScan {
             }
             found.addAll(lane(status, lane, position, end.map(Params::text).orElse(ZERO)));
         }
-        // Beyond the nearest end of any lane the order between lanes is not known yet.
+        // The horizon is the latest time at which a lane's scan was cut off. That lane may have unread tasks before it,
+        // so older results of the other lanes wait for the next page.
         Optional<Instant> limit = horizon;
         found.removeIf(task -> limit.map(task.nextRetryTime()::isBefore).orElse(false));
         found.sort(LATEST_FIRST);

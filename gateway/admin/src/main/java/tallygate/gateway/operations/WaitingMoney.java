@@ -16,7 +16,11 @@ import tallygate.gateway.task.store.BackoffStore;
 import tallygate.gateway.task.store.BackoffStore.Amount;
 import tallygate.gateway.text.ErrorText;
 
-/** Tells the open alerts about a route how many orders and how much live money it has not delivered. Reads nothing while there are none. */
+/**
+ * Adds to each open alert about a route how many orders and how much live money the route has not delivered. An alert
+ * about delays counts the pending tasks, and one about failures the failed tasks. Reads nothing while no such alert is
+ * open.
+ */
 public final class WaitingMoney {
     private static final int FAILED_MAX = 1_000;
     private static final int ORDER_LENGTH_MAX = 128;

@@ -82,7 +82,9 @@ public final class AccountService {
     }
 
     /**
-     * The password or token has ended by now, since it may have leaked. Shop tokens alone need no choice.
+     * Responds 409 if the admin has not said whether to revoke the tokens that were made with a password or token, and
+     * some are still valid. The password or token itself has already ended, since it may have leaked; the admin repeats
+     * the call with a choice. Tokens with the permission {@code shop} alone need no choice.
      */
     private static GrantedAccess requireChoice(Optional<Boolean> withTokens, GrantedAccess granted, String question) {
         if (withTokens.isEmpty()

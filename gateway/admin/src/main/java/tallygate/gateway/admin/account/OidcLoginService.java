@@ -16,7 +16,10 @@ import tallygate.gateway.identity.oidc.OidcSignIn;
 import tallygate.gateway.identity.oidc.VerifiedIdentity;
 import tallygate.gateway.privacy.DisplayText;
 
-/** Creates sessions for OIDC users. Password lockouts do not apply, so guessing cannot lock them out. */
+/**
+ * Signs users in through an OIDC provider, or has a signed-in user authenticate there again before a sensitive action
+ * (a <em>confirmation</em>). Password lockouts do not apply, so guessing cannot lock these users out.
+ */
 public final class OidcLoginService {
     private static final Logger log = LoggerFactory.getLogger(OidcLoginService.class);
 
@@ -58,9 +61,13 @@ public final class OidcLoginService {
         record Rejected(String check) implements Result {}
     }
 
-    /** Starts a login. Empty if the identity provider is unreachable. */
+    /**
+     * Starts a login. Empty if the identity provider is unreachable.
+     *
+     * @param confirms the session to confirm; empty for a new sign-in
+     */
     public Optional<OidcSignIn.Redirect> startLogin(String returnTo, Optional<Session> confirms) {
-        // The path is stored until the login ends, which a search for a customer's address must not be.
+        // The path is stored until the login ends. A query with an e-mail address, as from a search, is dropped.
         String path = returnTo.replaceFirst("\\?.*(@|%40).*", "");
         try {
             return Optional.of(oidc.start(path, confirms.map(Session::key).orElse("")));
@@ -109,6 +116,7 @@ public final class OidcLoginService {
 
     private Result signIn(OidcSignIn.CompletedLogin login, User user, Session.Device device) {
         Instant now = clock.instant();
+        // The sign-in also counts as a confirmation, but only if the provider's auth_time is recent.
         Instant authenticatedAt = login.identity()
                 .authenticatedAt()
                 .filter(at -> at.isBefore(now))

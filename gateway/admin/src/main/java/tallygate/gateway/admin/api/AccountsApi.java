@@ -18,7 +18,10 @@ import tallygate.gateway.identity.Role;
 import tallygate.gateway.identity.Session;
 import tallygate.gateway.identity.User;
 
-/** Users and tokens. */
+/**
+ * The API for console users, their sessions and API tokens. A token can make further tokens and users, so a password
+ * reset or a revocation responds with what was granted with the old secret.
+ */
 public final class AccountsApi {
     private static final Parameter<Boolean> WITH_TOKENS = Parameter.flag(
             "withTokens",
@@ -40,7 +43,10 @@ public final class AccountsApi {
 
     public record NewUser(String name, String role) {}
 
-    /** A secret that is shown once and never stored. After a reset, the lists name what was granted with the old one. */
+    /**
+     * A new password or token, which is shown once and never stored. The lists are filled only by a password reset, and
+     * mean the same as in {@link Granted}.
+     */
     public record Once(
             String name,
             String secret,
@@ -92,11 +98,21 @@ public final class AccountsApi {
 
     public record NamedToken(long id, String name) {}
 
-    /** See {@link AffectedTokens}. */
+    /**
+     * What demoting or disabling a user did to the tokens that the user had made.
+     *
+     * @param shopTokens stay valid, because the shop would stop without them
+     * @param ambiguousTokens stay valid, because someone else may have made them
+     */
     public record TokenChanges(
             List<NamedToken> revokedTokens, List<NamedToken> shopTokens, List<NamedToken> ambiguousTokens) {}
 
-    /** See {@link GrantedAccess}. */
+    /**
+     * The tokens made, and the users added or changed, with a password or token that has now ended.
+     *
+     * @param validTokens stay valid, because the caller did not ask to revoke them
+     * @param ambiguousTokens stay valid, because someone else may have made them
+     */
     public record Granted(
             List<NamedToken> revokedTokens,
             List<NamedToken> validTokens,

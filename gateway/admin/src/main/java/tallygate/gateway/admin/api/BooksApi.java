@@ -50,7 +50,11 @@ import tallygate.gateway.reconcile.store.ReportStore;
 import tallygate.gateway.task.admin.AdminStore;
 import tallygate.signature.LetterCase;
 
-/** A period's figures, payouts and workbook, the export of discrepancies, and the delivery of a missing payment. */
+/**
+ * The API for an account's month end: a period's figures, payouts and workbook, the balances and bank amounts that
+ * finance enters, and closing the period. It also exports discrepancies, and requests the delivery of a payment that
+ * only a statement lists. The console's pages call the public methods too.
+ */
 public final class BooksApi {
     private static final Parameter<YearMonth> MONTH = Parameter.of(
             "month",
@@ -69,9 +73,13 @@ public final class BooksApi {
                     + "payouts, discrepancies, days, sources or later");
 
     /**
+     * @param complete every day is reconciled completely, and no balance differs unless an operator has accepted that
      * @param ledgerComplete false while the history of an earlier version is being entered
+     * @param settled what the period did to the balance at the provider, by currency
      * @param inTransit the first 1,000 items that explain the differences between statement and ledger, and the rest as
      *     sums
+     * @param accepted the differences that remain because an operator has resolved their discrepancies
+     * @param closing absent until the period is closed
      */
     public record PeriodView(
             String account,
@@ -383,7 +391,12 @@ public final class BooksApi {
                         .toList());
     }
 
-    /** Keeps the totals of a complete period. It locks nothing, and may be repeated. */
+    /**
+     * Stores the totals of a complete period, so that later changes can be shown against them. Closing prevents no
+     * later booking, and may be repeated.
+     *
+     * @param version the {@link #version} that the user's page showed; 409 if it has changed. The API passes none
+     */
     public void close(AdminRequest call, Optional<String> version) {
         reports.checkSums(account(call), period(call));
         PeriodReport report = reports.refresh(account(call), period(call));
@@ -512,7 +525,11 @@ public final class BooksApi {
         return payout(call, Optional.of(payout.currency()));
     }
 
-    /** @return the id of the approval request */
+    /**
+     * Asks for approval to book and deliver a discrepancy's missing payment from its statement row.
+     *
+     * @return the id of the approval request
+     */
     public long requestDelivery(AdminRequest call, Optional<Integer> version, String reason) {
         DiscrepancyRow row =
                 discrepancies.find(call.id("id")).orElseThrow(() -> ProblemException.notFound("error.no-discrepancy"));

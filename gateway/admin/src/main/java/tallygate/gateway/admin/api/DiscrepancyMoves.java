@@ -17,8 +17,11 @@ import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.saga.store.SagaAdminStore;
 
 /**
- * Changes discrepancies for console and API. Resolving one accepts it, so the last one of a day has that day reconciled
- * again. So does reopening one, since the day's certificate may call it accepted.
+ * Assigns, resolves and reopens discrepancies for the console and the API, and has the affected day reconciled again.
+ *
+ * <p>An unresolved discrepancy keeps its statement day incomplete. So the day is reconciled again when an operator
+ * resolves its last one. It is also reconciled again when one is reopened, since the day's certificate (its stored
+ * result) may still list that discrepancy as accepted by an operator.
  */
 public final class DiscrepancyMoves {
     private final DiscrepancyStore store;
@@ -64,8 +67,9 @@ public final class DiscrepancyMoves {
     }
 
     /**
-     * Accepted money pays no saga, so resolving {@code paid-but-undone} would make the new run of a checkout wait in
-     * vain and roll back unreported. A saga that a payment has started does not wait for money.
+     * Refuses to resolve a {@code paid-but-undone} (an order is paid, but its saga rolled back) while the saga is
+     * running again. Money whose discrepancy was resolved pays no saga, so the new run would wait in vain and roll back
+     * unreported. A saga that a payment has started does not wait for money, and is no obstacle.
      */
     private void requireNoRerun(long discrepancy) {
         Optional<SagaAdminStore.Row> rerun = store.find(discrepancy).flatMap(this::unfinishedRerun);
@@ -91,7 +95,10 @@ public final class DiscrepancyMoves {
                 .anyMatch(local -> local.isEntered() && !local.isVoided());
     }
 
-    /** Waits a moment, so that the next page shows the result. The change that it follows is stored either way. */
+    /**
+     * Reconciles the days again, and waits a moment so that the next page shows the result. The caller's change is
+     * already stored, whatever becomes of the run.
+     */
     static void runAgain(StatementService service, String account, Period period) {
         try {
             service.run(account, period, false).ifPresent(job -> job.await(Duration.ofSeconds(5)));

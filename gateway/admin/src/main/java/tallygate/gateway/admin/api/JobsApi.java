@@ -26,7 +26,11 @@ import tallygate.gateway.operations.OperatorAction.StartJob;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.task.TaskId;
 
-/** Groups failed tasks by cause, and plans and controls bulk jobs. */
+/**
+ * The API for bulk jobs, which retry many failed tasks or replay delivered ones. A caller first plans a job, which
+ * fixes its tasks and sends nothing, and then starts it by confirming their number. To help with the selection, failed
+ * tasks are grouped by <em>cause</em>: the same route and error message.
+ */
 public final class JobsApi {
     private static final int RATE_MAX = 100;
 
@@ -276,6 +280,7 @@ public final class JobsApi {
     public BulkJob transition(long id, BulkJob.State to, Actor actor) {
         BulkJob job = find(id);
         Sentence note = to == BulkJob.State.STOPPED ? Sentence.of("note.stopped-by-hand") : Sentence.EMPTY;
+        // Only a running job can be paused, only a paused one resumed, and either can be stopped.
         boolean isMoved = (to != BulkJob.State.RUNS && bulk.move(id, BulkJob.State.RUNS, to, actor, note))
                 || (to != BulkJob.State.PAUSED && bulk.move(id, BulkJob.State.PAUSED, to, actor, note));
         if (!isMoved) {

@@ -25,7 +25,13 @@ import tallygate.gateway.operations.RevocationStore;
 import tallygate.gateway.operations.TimedScans;
 import tallygate.gateway.task.TaskId;
 
-/** Lists endpoint keys and their usage, and tests new keys on stored traffic. Never returns key material. */
+/**
+ * Lists an endpoint's signing keys and the webhooks that each has signed, and tests new keys on stored traffic. Never
+ * returns key material.
+ *
+ * <p>When an operator revokes a leaked key, the endpoint's tasks since the leak become <em>suspects</em>: they may be
+ * forged, and are not sent until they are released.
+ */
 public final class KeysApi {
     private static final int SUSPECTS_MAX = 10_000;
     private static final KeyTrial.SignedPage NONE = new KeyTrial.SignedPage(List.of(), Optional.empty());
@@ -168,7 +174,11 @@ public final class KeysApi {
                 new Keys(endpoint, held.stream().map(KeyView::of).toList()));
     }
 
-    /** After a revocation the key, or even the endpoint, may have left the configuration. */
+    /**
+     * Lists the stored webhooks that a key has signed, and the endpoint's suspects. The path names the key by its id or
+     * by its slot in the configuration. After a revocation the key, or even the endpoint, may have left the
+     * configuration; then only the suspects are listed.
+     */
     private AdminResponse signed(AdminRequest call) {
         String endpoint = call.path("endpoint");
         String key = call.path("key");
@@ -189,6 +199,7 @@ public final class KeysApi {
             throw held.isEmpty() ? missing(endpoint) : ProblemException.notFound("error.no-key", endpoint, key);
         }
         Optional<RevocationStore.Suspects> suspects = revocations.suspects(endpoint, SUSPECTS_MAX);
+        // For a revoked key, only the suspects are checked. For any other, the history is read page by page.
         KeyTrial.SignedPage found = id.flatMap(known -> isRevoked && suspects.isPresent()
                         ? keyService
                                 .signedBy(endpoint, known, suspects.get().tasks())

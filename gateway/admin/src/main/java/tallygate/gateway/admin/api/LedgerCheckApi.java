@@ -30,7 +30,10 @@ import tallygate.gateway.payment.store.LedgerCheckStore;
 import tallygate.gateway.payment.store.LedgerCheckStore.Difference;
 import tallygate.gateway.payment.store.LedgerStore;
 
-/** Verifies the ledger on request, and rebuilds a payment that does not add up. */
+/**
+ * Checks on request that each stored payment agrees with its events, ledger entries and tasks, and rebuilds a payment
+ * that does not. A full check takes several calls, each of which returns a cursor for the next.
+ */
 public final class LedgerCheckApi {
     private static final Parameter<LocalDate> FROM =
             Parameter.of("from", ValueType.DAY, "only payments with an event on or after this day; default: all");
@@ -159,6 +162,10 @@ public final class LedgerCheckApi {
         return period;
     }
 
+    /**
+     * Previews the rebuild, and requests it unless this is a dry run or the preview refuses. Responds 202 while the
+     * request awaits a second user.
+     */
     private AdminResponse rebuild(AdminRequest call) {
         PaymentRebuild wanted = call.body(PaymentRebuild.class);
         var action = new OperatorAction.RebuildPayment(
@@ -169,6 +176,7 @@ public final class LedgerCheckApi {
                         ? Optional.empty()
                         : Optional.of(approvals.request(action, call.actor(), wanted.reason()));
         boolean isExecuted = approval.isPresent() && !approvals.isRequired();
+        // After a rebuild, entries that booking is about to add no longer count as a difference.
         List<DifferingPayment> left = check
                 .check(action.payment(), action.order())
                 .filter(found -> !isExecuted

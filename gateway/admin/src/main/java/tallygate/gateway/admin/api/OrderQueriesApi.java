@@ -20,7 +20,10 @@ import tallygate.gateway.reconcile.recovery.OrderAnswer;
 import tallygate.gateway.reconcile.recovery.OrderQueryService;
 import tallygate.gateway.task.admin.AdminStore;
 
-/** Asks providers about an order at once, for an operator. */
+/**
+ * Lets an operator ask providers right now whether an order was paid. A query is not only a read: if it finds a payment
+ * whose webhook never came, that payment is recovered, booked and delivered.
+ */
 public final class OrderQueriesApi {
     /** What the audit log and the history hold in full. Providers allow far less. */
     private static final int ORDER_BYTES_MAX = 255;
@@ -43,8 +46,10 @@ public final class OrderQueriesApi {
     /**
      * An account's answer.
      *
-     * @param holdsCopies a payment that is recovered there is held for a route
-     * @param missesOrders its queries have failed to find an order that is known to be paid
+     * @param holdsCopies a route of the account has {@code format: original}. A recovered payment has no webhook to
+     *     forward, so it is held for an operator there
+     * @param missesOrders the account's queries have failed to find an order that is known to be paid, so "no such
+     *     order" proves nothing
      */
     public record Asked(String account, OrderAnswer answer, boolean holdsCopies, boolean missesOrders) {}
 
@@ -144,6 +149,7 @@ public final class OrderQueriesApi {
                 .orElseGet(() -> ProblemException.badRequest("account", "error.unknown-account"));
     }
 
+    /** The accounts to ask if the operator names none: all if they are few, or else those asked about it before. */
     private List<String> unnamed(String order, List<LostWebhooks> all) {
         if (queries.accounts().isEmpty()) {
             throw notAskable(all);

@@ -19,7 +19,10 @@ import tallygate.signature.LetterCase;
 
 /** Receives order states from the shop, against which payments are reconciled. Providers are asked about open ones. */
 public final class OrdersApi {
-    /** Says whether the order is asked about. It is a header because programs rely on the status 204. */
+    /**
+     * Tells the shop whether the gateway will query providers about the order, and at which accounts or why not. It is
+     * a header because programs rely on the status 204, which has no body.
+     */
     private static final String ASKING = "Tallygate-Asking";
 
     /**

@@ -29,7 +29,10 @@ import tallygate.gateway.saga.store.OrderSagaState;
 import tallygate.gateway.saga.store.SagaAdminStore;
 import tallygate.gateway.task.TaskId;
 
-/** The list of payments, and what became of one order. */
+/**
+ * Lists and searches payments, and gathers all that is known of one order: its ledger entries, deliveries, sagas,
+ * discrepancies and the queries to providers about it. Serves the API and the console's pages.
+ */
 public final class PaymentListApi {
     private static final Parameter<String> TEXT = Parameter.text(
             "q",
@@ -95,6 +98,7 @@ public final class PaymentListApi {
      * @param summary empty if the order has no entry
      * @param sagas newest first
      * @param discrepancies the unresolved ones
+     * @param queries what each provider account has answered when it was asked about the order
      */
     public record Order(
             String id,
@@ -211,7 +215,7 @@ public final class PaymentListApi {
                         && discrepancies.openOfOrders(List.of(order)).applyAsInt(order) == 0);
     }
 
-    /** The unresolved ones. A held event can have one before it has its order. */
+    /** The task's unresolved discrepancies. A held event can have one before it has its order. */
     public List<DiscrepancyRow> discrepanciesOf(TaskId task) {
         return discrepancies.list(DiscrepancyQuery.unsettled(RELATED_MAX).ofTask(task.value()));
     }
@@ -252,7 +256,7 @@ public final class PaymentListApi {
         });
     }
 
-    /** The order's discrepancies that a person has answered. */
+    /** The order's discrepancies that an operator has resolved, without those that closed by themselves. */
     public List<DiscrepancyRow> answeredOf(String order) {
         var resolved = new DiscrepancyQuery(
                 Set.of(DiscrepancyStatus.RESOLVED), Optional.empty(), Optional.empty(), Long.MAX_VALUE, RELATED_MAX);
@@ -263,11 +267,12 @@ public final class PaymentListApi {
                         .toList();
     }
 
+    /** The order's payments and refunds whose webhook failed verification, and that were not stored since. */
     public List<RejectedPayments.Missing> rejectedOf(String order) {
         return rejected.missingOf(order);
     }
 
-    /** By order. */
+    /** The number of unresolved discrepancies of each order on the page. */
     public ToIntFunction<String> openDiscrepancies(PaymentList.Found found) {
         return discrepancies.openOfOrders(
                 found.lines().stream().map(PaymentLine::order).toList());

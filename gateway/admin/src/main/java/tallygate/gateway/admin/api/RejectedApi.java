@@ -28,7 +28,11 @@ import tallygate.gateway.task.admin.AdminStore;
 import tallygate.gateway.task.intake.RejectedRequest;
 import tallygate.signature.Reason;
 
-/** Lists, diagnoses and re-verifies rejected webhooks. */
+/**
+ * Lists and diagnoses webhooks that failed verification, and verifies them again with the current keys, for example
+ * after a wrong secret was corrected. A request that passes now is <em>taken</em>: its events are stored as tasks. It
+ * also lists the payments that rejected requests state, until they are stored or dismissed.
+ */
 public final class RejectedApi {
     public static final Sentence RAISE_TOLERANCE = Sentence.of("text.raise-tolerance");
 
@@ -214,7 +218,10 @@ public final class RejectedApi {
                         .orElse("null")));
     }
 
-    /** Decrypted content is a payload: it takes that permission, and is masked and audited. */
+    /**
+     * Returns the verification report. Its decrypted content counts as a payload, so it is masked and audited for a
+     * caller with that permission, and removed for any other.
+     */
     private String disclosed(String report, long id, AdminRequest call) {
         ObjectNode verdict;
         try {

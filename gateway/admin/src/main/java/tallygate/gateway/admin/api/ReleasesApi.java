@@ -18,7 +18,10 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.admin.AdminStore;
 import tallygate.gateway.task.admin.ChangeResult;
 
-/** Releases held tasks in bulk. Those that a revoked key may have signed share one approval request. */
+/**
+ * Releases held tasks in bulk. Most become due at once. Tasks that arrived under a revoked signing key may be forged,
+ * so they are released only through an approval request, which they all share.
+ */
 public final class ReleasesApi {
     /** Each task is released in its own transaction. */
     public static final int TASKS_MAX = 500;

@@ -44,7 +44,10 @@ import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.store.FundStore;
 
-/** The sheets of the accountant's workbook. Times are in the account's zone. */
+/**
+ * Lays out a reconciled period of one account as the sheets of the accountant's workbook, in the reader's language.
+ * Each sheet is a list of columns, given by message key, width and value. Times are in the account's zone.
+ */
 final class ReportSheets {
     private static final int IN_TRANSIT_MAX = 100_000;
 
@@ -104,6 +107,10 @@ final class ReportSheets {
                 .build();
     }
 
+    /**
+     * Four blocks: the status of the period, each currency's balance at the provider from opening to closing, the
+     * ledger against the statements, and the statement rows summed by their match result.
+     */
     private List<SummaryRow> summary(PeriodReport report, Instant now) {
         List<SummaryRow> rows = new ArrayList<>();
         introduction(report, now).forEach(note -> rows.add(SummaryRow.ofNote(note)));
@@ -172,6 +179,7 @@ final class ReportSheets {
         }
     }
 
+    /** Balanced double entries for the merchant's accounting: the period's activity, and each payout. */
     private Sheet journalSheet(PeriodReport report) {
         Map<String, String> bankReferences = new HashMap<>();
         report.payouts()
@@ -252,6 +260,7 @@ final class ReportSheets {
                 .build();
     }
 
+    /** False if no statement rows say what the payout consists of, unless it is a withdrawal, which has none. */
     private static boolean isCheckable(Payout payout) {
         return payout.hasRows() || payout.isWithdrawal();
     }
@@ -264,6 +273,7 @@ final class ReportSheets {
         return amount.isPresent() ? scaled(amount.get(), payout) : "";
     }
 
+    /** The movements that explain the differences, such as one that only the ledger has in this period. */
     private Sheet inTransitSheet(PeriodReport report) {
         return sheet(
                         "in-transit",
@@ -278,6 +288,7 @@ final class ReportSheets {
                 .build();
     }
 
+    /** The discrepancies that an operator has resolved, with who did so and why. */
     private Sheet acceptedSheet(PeriodReport report) {
         return sheet("accepted", () -> report.accepted().iterator())
                 .column("day", 12, row -> orEmpty(row.finding().day()))

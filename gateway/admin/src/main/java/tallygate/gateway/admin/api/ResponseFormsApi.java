@@ -20,13 +20,20 @@ import tallygate.gateway.response.FormReport;
 import tallygate.gateway.response.Responder;
 import tallygate.gateway.response.StoredForm;
 
-/** Shows the forms of a route's responses, and takes the answer to {@code success-doubted}. */
+/**
+ * Lets an operator say whether a receiver's unfamiliar 2xx response means success or failure.
+ *
+ * <p>A response's <em>form</em> is its body without the values that vary. The first form of a route or saga step
+ * normally counts as its success. If a route whose JSON has {@code "code":0} starts to answer {@code "code":500},
+ * those deliveries still count as done, but the new form is <em>doubted</em> and opens the discrepancy
+ * {@code success-doubted}. This API shows that discrepancy's responses, and takes the answer.
+ */
 public final class ResponseFormsApi {
     /**
      * A form of a 2xx response.
      *
      * @param verdict doubted, success or failure
-     * @param isFirst see {@link StoredForm#isFirst}
+     * @param isFirst it was the first form of its route or step, and no operator has called it a success
      */
     public record FormView(String form, String verdict, boolean isFirst) {
         static FormView of(StoredForm form) {
@@ -64,7 +71,12 @@ public final class ResponseFormsApi {
         }
     }
 
-    /** @param answer success, failure or first-failure */
+    /**
+     * @param version of the discrepancy, for optimistic locking
+     * @param answer success; failure, so that such responses are retried from now on; or first-failure, which means
+     *     that this form is the success and the first one a failure
+     * @param resend also sends the affected deliveries again; only for a route, and with the answer failure
+     */
     public record DoubtAnswer(
             Optional<Integer> version, Optional<String> answer, Optional<Boolean> resend, Optional<String> reason) {}
 

@@ -31,7 +31,11 @@ import tallygate.gateway.saga.start.SagaStarter;
 import tallygate.gateway.saga.store.SagaAdminStore;
 import tallygate.gateway.saga.store.StartResult;
 
-/** Starts and inspects sagas, and takes operators' decisions on them. */
+/**
+ * Starts and inspects sagas, and takes operators' decisions on them. A <em>dead letter</em> is a request to a
+ * participant that ran out of retries, a <em>held</em> saga waits for an operator, and the <em>pivot</em> is the step
+ * that cannot be undone.
+ */
 public final class SagasApi {
     private static final Parameter<SagaStatus> STATUS = Parameter.of(
             "status",
@@ -39,7 +43,10 @@ public final class SagasApi {
             "created, running, completed, compensating, compensated, compensation-failed");
     private static final Parameter<String> ORDER = Parameter.text("bizId", "order number, exactly");
 
-    /** By then the caller has timed out, and another node may have refused its repeat. */
+    /**
+     * A start request that is older than this starts no saga. By then the caller has timed out, and another node may
+     * have refused its repeat.
+     */
     private static final Duration START_WAIT_MAX = Duration.ofSeconds(30);
 
     private final SagaAdminStore sagaAdmin;
@@ -241,6 +248,10 @@ public final class SagasApi {
         return AdminResponse.ok(new Letters(sagaAdmin.deadLetters(false, call.limit())));
     }
 
+    /**
+     * Rolls a saga back. If the pivot of a held saga may have taken effect, this responds 409 until an operator has
+     * checked with the participant and sends the saga's current update time in the body's field "checked".
+     */
     private AdminResponse compensate(AdminRequest call) {
         SagaId id = saga(call);
         Why body = call.body(Why.class);
@@ -252,7 +263,7 @@ public final class SagasApi {
         SagaAdminStore.ActionResult result = isChecked
                 ? sagaAdmin.compensateAfterCheck(id, call.actor(), reason)
                 : sagaAdmin.compensate(id, call.actor(), reason);
-        // The interrupted call may have cancelled it.
+        // An earlier, interrupted call with this idempotency key may have begun the rollback. That is a success.
         boolean isCancelled = call.isRepeat()
                 && sagaAdmin
                         .find(id)

@@ -29,7 +29,7 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.admin.AdminStore;
 
-/** Task search, order timelines and counts by status. */
+/** The API that searches tasks by an id or by filters, shows an order's timeline, and counts tasks by status. */
 public final class SearchApi {
     private static final Parameter<String> TEXT = Parameter.text(
             "q",
@@ -157,9 +157,14 @@ public final class SearchApi {
                         .responseType(TallyView.class));
     }
 
+    /**
+     * Searches in one of two ways. With the parameter q, the store looks up an exact id and ignores all
+     * filters. Without it, the store scans an index with the filters, and may stop early with a cursor.
+     */
     private AdminResponse search(AdminRequest call) {
         Optional<String> text = call.get(TEXT).map(String::strip);
         Optional<String> order = call.get(ORDER);
+        // The scan has no filter for an exact order, so orderId is passed as the prefix, unless one is given.
         FoundTasks found = new TimedScans(clock)
                 .tasks(
                         operations,
@@ -173,6 +178,7 @@ public final class SearchApi {
                                 call.limit(),
                                 call.is(DELIVERIES_ONLY)));
         TaskSearch.Span period = ReceivedRange.of(call.get(ReceivedRange.FROM), call.get(ReceivedRange.TO));
+        // The prefix A1 also finds order A10, and a lookup by q ignores orderId, from and to. So they apply here.
         List<TaskView> tasks = found.tasks().stream()
                 .filter(task -> order.map(task.bizId()::equals).orElse(true))
                 .filter(task -> text.isEmpty() || period.contains(task.createdAt()))
@@ -190,6 +196,7 @@ public final class SearchApi {
                 .filter(filter -> text.isPresent() && call.get(filter).isPresent())
                 .map(Parameter::name)
                 .toList();
+        // The header Tallygate-Ignored tells the caller which filters had no effect because of q.
         return InputCheck.naming(
                 overridden,
                 AdminResponse.ok(new Found(

@@ -28,7 +28,12 @@ import tallygate.gateway.task.intake.TaskSubmissionService;
 import tallygate.gateway.task.work.ArrivalStore;
 import tallygate.signature.LetterCase;
 
-/** Calls made by the merchant's services: submitting tasks, reporting results and signalling new orders. */
+/**
+ * The API that the merchant's own services call. They submit tasks of their own, report the result of a delivery that
+ * they finish asynchronously, and signal the <em>arrival</em> of an order: it now exists in the shop, so the deliveries
+ * that the shop had called too early become due. {@link ShopRole} limits what a token with only the permission
+ * {@code shop} may do here.
+ */
 public final class ShopApi {
     private static final int ERROR_MAX = 500;
 
@@ -151,7 +156,10 @@ public final class ShopApi {
         };
     }
 
-    /** The management token has the permission {@code SHOP} too, so this asks for the one that the role lacks. */
+    /**
+     * True for a token with only the permission {@code SHOP}. The management token has that permission too, so this
+     * tests for the lack of {@code OPERATE}.
+     */
     private static boolean hasShopRole(AdminRequest call) {
         return !call.caller().may(Permission.OPERATE);
     }
@@ -170,11 +178,16 @@ public final class ShopApi {
         }
     }
 
+    /**
+     * Audits and applies the result that the shop reports for a task. Responds 409 if the task has already ended,
+     * unless the call repeats an interrupted one that reported the same result.
+     */
     private AdminResponse result(AdminRequest call) {
         Result reported = call.body(Result.class);
         long id = call.id("id");
         Outcome outcome = outcome(reported);
         String word = LetterCase.lower(reported.outcome());
+        // For a failed or manually ended task, only a late "done" is passed on, and only if the task was sent.
         Optional<ShopStore.Unfinished> task = store.unfinished(id)
                 .filter(found -> !found.isGivenUp() || (found.wasSent() && outcome instanceof Outcome.Done));
         Settlement taken = Settlement.NOT_OURS;

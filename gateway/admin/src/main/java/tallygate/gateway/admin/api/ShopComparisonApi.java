@@ -26,7 +26,14 @@ import tallygate.gateway.probe.ShopBooks;
 import tallygate.gateway.probe.ShopComparer;
 import tallygate.gateway.runtime.StoreException;
 
-/** Compares a period's orders with a route's shop, a part per call. It runs only the probe that is configured. */
+/**
+ * Compares the ledger with a shop's own books, order by order. The route's <em>probe</em> (a configured call to the
+ * receiver, or a query on the shop's database) gives each order's balance, and a difference opens a discrepancy once
+ * that probe has been seen to agree with the ledger. A caller cannot supply a probe of its own. A second call only
+ * lists the balances that the ledger expects.
+ *
+ * <p>Each call covers a part of the period, and returns a cursor for the next.
+ */
 public final class ShopComparisonApi {
     public static final Duration DEFAULT_PERIOD = Duration.ofDays(7);
 

@@ -10,7 +10,12 @@ import tallygate.gateway.operations.ShopStore;
 import tallygate.gateway.task.DedupKey;
 import tallygate.gateway.task.intake.SubmittedTask;
 
-/** Keeps a token of the role {@code shop} from acting as a provider, and from discarding a provider's delivery. */
+/**
+ * Keeps a token of the role {@code shop} from acting as a provider, and from discarding a provider's delivery.
+ *
+ * <p>For example, such a token may not submit a task under the account name {@code stripe}, where it would share that
+ * account's event ids. Nor may it report "done" for a provider's payment that no receiver has been sent.
+ */
 public final class ShopRole {
     /** Where a route's deliveries go. */
     public enum Destination {
@@ -43,7 +48,8 @@ public final class ShopRole {
     }
 
     /**
-     * The source under which the role's task is stored.
+     * Returns the source (the scope of the event id) under which a submitted task is stored. If a provider's account is
+     * itself named {@code shop}, the default source is replaced by one that no account can have.
      *
      * @throws ProblemException 403 if the wanted one is a provider's
      */
@@ -67,7 +73,12 @@ public final class ShopRole {
         return accounts.get().stream().anyMatch(account::equalsIgnoreCase);
     }
 
-    /** @throws ProblemException 403 if the role may not report this result, or 503 if only another node can tell */
+    /**
+     * The shop may report on a task that it has submitted, and on any other only once that was sent to a receiver. A
+     * held task may be ended, but not made to run again.
+     *
+     * @throws ProblemException 403 if the role may not report this result, or 503 if only another node can tell
+     */
     void requireMayReport(ShopStore.Unfinished task, Outcome outcome) {
         Destination destination = destinations.apply(task.route());
         if (destination == Destination.UNKNOWN) {

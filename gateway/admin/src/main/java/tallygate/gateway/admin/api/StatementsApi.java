@@ -38,7 +38,13 @@ import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.signature.Header;
 
-/** API for importing and downloading statements, reconciling days and listing provider inquiries. */
+/**
+ * The API for importing, downloading and removing providers' statements, for reconciling days (a <em>run</em>), and for
+ * listing the gateway's queries to providers about payments of unknown outcome.
+ *
+ * <p>Imports and runs are background jobs. A call normally waits for its job and returns the result. If the job takes
+ * too long, or the caller has asked not to wait, it responds 202 with the job to poll.
+ */
 public final class StatementsApi {
     static final Parameter<String> LANG = Parameter.text("lang", "zh: sentences in Chinese");
     private static final Parameter<LocalDate> THROUGH = Parameter.of(
@@ -128,9 +134,10 @@ public final class StatementsApi {
      * The result of a run.
      *
      * @param verdicts row counts by result
-     * @param pool tasks that no statement lists yet
-     * @param notOpened discrepancies beyond the account's limit
-     * @param certificates their digests
+     * @param recovered statement rows whose movement was recovered, because its webhook had not come
+     * @param pool booked movements that no statement lists yet
+     * @param notOpened discrepancies that were not opened, because the account has reached its limit
+     * @param certificates the digests of the day's stored results
      * @param reasons why the day is not complete
      */
     public record Run(

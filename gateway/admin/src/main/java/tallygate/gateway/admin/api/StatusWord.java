@@ -9,9 +9,11 @@ import tallygate.gateway.task.TaskStatus;
 import tallygate.signature.LetterCase;
 
 /**
- * A value of the lists' {@code status} filter. Each state is one, but those that name a stored status select all of it,
- * as they did before the other states had names: {@code pending} includes held tasks, and {@code resolved} includes
- * cancelled, rejected and withdrawn ones.
+ * A value of the {@code status} filter of task lists, and the tasks that it selects.
+ *
+ * <p>Several task states share one stored status. A word such as {@code held} selects only its state. A word that names
+ * a stored status selects all states of that status, as it did before the others had names: {@code pending} includes
+ * held tasks, and {@code resolved} includes cancelled, rejected and withdrawn ones.
  */
 record StatusWord(TaskState state) {
 
@@ -37,7 +39,10 @@ record StatusWord(TaskState state) {
         };
     }
 
-    /** The rule of {@code GET /api/v1/tasks}, for a task that has the stored status of one of the given words. */
+    /**
+     * Whether {@code GET /api/v1/tasks} lists the task for this word. The query has already selected by the stored
+     * statuses of all requested words. A sibling that is not sent counts under its own status, not its carrier's.
+     */
     boolean selects(TaskRow task) {
         if (state != TaskState.IGNORED && narrowedTo().isPresent()) {
             return task.state() == state;

@@ -22,17 +22,20 @@ import tallygate.gateway.task.work.ProbeParameter;
  * @param id a string, because it exceeds JavaScript's safe integers
  * @param status pending, processing, success, failed, compensated or ignored
  * @param amountMinor minor units of the currency
+ * @param effectKey identifies the movement of money that the task carries
+ * @param effectOf for a sibling, the task that carries its movement
  * @param nextAt the due time, lease expiry or completion time, depending on the status
  * @param waits the wait reason of a parked task
  * @param version for optimistic locking of manual changes
- * @param copies duplicates; omitted in lists
+ * @param copies how often the provider has sent the same event again; omitted in lists
  * @param approval the approval request, if a release needs one
  * @param followsCarrier the event is not delivered itself; its status is that of the task in {@code effectOf}
  * @param test whether it is a test event
  * @param deltaMinor what the receiver books, with its sign; absent until that is known
  * @param paymentId the provider's id of the payment
  * @param namesOrder whether {@code bizId} is the shop's order number
- * @param suspect it arrived under a revoked key, and nobody has released, rejected or voided it
+ * @param suspect it arrived under a revoked signing key and may be forged, and nobody has released, rejected or voided
+ *     it
  * @param holdReason if it is held: revoked-key, may-be-booked, incomplete-copy, too-old, test-event or other
  * @param endReason if it has ended undelivered: resolved, cancelled, rejected, withdrawn, ignored or suppressed
  * @param mayBeApplied an attempt has succeeded, is running, or is not known to have been refused
@@ -130,6 +133,7 @@ public record TaskView(
                 task.mayBeApplied());
     }
 
+    /** Zero for a task that is not sent. Empty while the event awaits booking, or if it names no amount. */
     private static OptionalLong deltaMinor(TaskRow task) {
         if (!task.isDelivery() || task.status() == TaskStatus.COMPENSATED) {
             return OptionalLong.of(0);

@@ -33,7 +33,10 @@ import tallygate.gateway.task.admin.ChangeResult;
 import tallygate.gateway.task.admin.StateChange;
 import tallygate.gateway.task.admin.TaskQuery;
 
-/** Lists tasks and changes their status. Each change commits together with its audit entry. */
+/**
+ * Lists tasks and lets operators retry, resolve, release and resend them, through the API or the console. Each change
+ * commits together with its audit entry. The API's {@code settle} means resolve, and {@code force} resend.
+ */
 public final class TasksApi {
     static final Parameter<String> STATUS = Parameter.of(
             "status",
@@ -64,6 +67,7 @@ public final class TasksApi {
         this.operations = operations;
     }
 
+    /** The response to any action that is subject to approval: 202 if it waits, or 200 if it has been executed. */
     static AdminResponse requested(ApprovalStore approvals, long approval) {
         return AdminResponse.json(approvals.isRequired() ? 202 : 200, new Asked(approval, !approvals.isRequired()));
     }
@@ -206,7 +210,8 @@ public final class TasksApi {
     }
 
     /**
-     * Failed to pending, failed or pending to compensated.
+     * Retries a task ({@code PENDING}) or ends it by hand ({@code COMPENSATED}). A retry makes a failed task pending
+     * again, and one that waits for its next attempt due now. A failed or pending task can be ended.
      *
      * @throws ProblemException 409 when the state does not allow it
      */
@@ -220,6 +225,7 @@ public final class TasksApi {
         if (!action.appliesTo(seen.state()) || seen.status() == to) {
             throw ProblemException.conflict("error.invalid-transition", seen.id(), seen.status(), to);
         }
+        // Money that arrived under a revoked key may be forged, so it must be released or voided first.
         if (!seen.allows(action)) {
             throw ProblemException.conflict("error.verdict-first", seen.id());
         }
@@ -234,7 +240,7 @@ public final class TasksApi {
         record Asked(TaskRow now, long approval) implements Released {}
     }
 
-    /** Makes a held task due now. A suspect, held or not, is released only with an approval. */
+    /** Makes a held task due now. A task that arrived under a revoked key, held or not, needs an approval. */
     public Released release(TaskRow seen, Actor actor, String reason) {
         ChangeResult changed = store.release(seen.id(), actor, reason);
         if (!(changed instanceof ChangeResult.NeedsApproval(TaskRow now))) {
@@ -246,7 +252,10 @@ public final class TasksApi {
                 : new Released.Now(store.find(now.id()).orElse(now));
     }
 
-    /** Books the money of a lost webhook, and sends the shop nothing. */
+    /**
+     * Books a recovered payment without sending it, because the operator has seen it in the shop. Applies only to a
+     * task that is held because its route forwards original webhooks, and this one was lost.
+     */
     public TaskRow shopHasIt(TaskRow seen, Actor actor, String reason) {
         if (!seen.isCopyHeldForShop()) {
             throw ProblemException.conflict("error.no-held-copy", seen.id());

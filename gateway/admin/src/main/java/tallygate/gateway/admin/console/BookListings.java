@@ -38,7 +38,10 @@ import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.store.ReportStore;
 
-/** The tables of the month-end pages. */
+/**
+ * Builds the tables of the reconciliation and month-end pages: each method turns one part of a period's report into a
+ * {@link Listing}. Columns are given as space-separated keys of the bundle {@code books}.
+ */
 public record BookListings(PageContext context, Messages text) {
     static BookListings of(PageContext context) {
         return new BookListings(context, context.messages("books"));
@@ -62,11 +65,12 @@ public record BookListings(PageContext context, Messages text) {
         return context.money(Amounts.minor(amount, currency), currency);
     }
 
-    /** A dash would read as zero. */
+    /** Shows a missing amount as "unknown", because a dash would read as zero. */
     public String money(Optional<BigDecimal> amount, String currency) {
         return amount.map(known -> money(known, currency)).orElse(text.get("unknown"));
     }
 
+    /** For each account, its last completely reconciled day and how soon a lost webhook would be found. */
     Listing coverage(List<Coverage> accounts, LocalDate today) {
         return listing(
                 text.get("coverage"),
@@ -91,6 +95,7 @@ public record BookListings(PageContext context, Messages text) {
                 "no-rows");
     }
 
+    /** The discrepancies that an operator has resolved, each with the size of its difference. */
     Listing accepted(List<DiscrepancyRow> accepted) {
         return listing(
                 text.get("sheet.accepted"),
@@ -161,6 +166,7 @@ public record BookListings(PageContext context, Messages text) {
                 "no-rows");
     }
 
+    /** The movements that explain the differences, such as one that only the ledger has in this period. */
     Listing inTransit(List<PeriodReports.InTransit> items) {
         return listing(
                 text.get("in-transit.title"),
@@ -179,6 +185,7 @@ public record BookListings(PageContext context, Messages text) {
                 "no-rows");
     }
 
+    /** The totals that have changed since the period was closed. */
     Listing changes(List<PeriodReport.Change> changes) {
         return listing(
                 text.get("changes"),
@@ -193,6 +200,7 @@ public record BookListings(PageContext context, Messages text) {
                 "no-rows");
     }
 
+    /** The files and ledger entries that have come since the period was closed. */
     Listing later(List<ReportStore.LaterEntry> entries, List<ReportStore.SourceFile> files) {
         return listing(
                 text.get("sheet.later"),
@@ -251,6 +259,7 @@ public record BookListings(PageContext context, Messages text) {
                 : Cell.withIcon("warn", context.text("reconciliation.month-changed"));
     }
 
+    /** Where an id that matches no task occurs: in statement rows, discrepancies or rejected webhooks. */
     Listing mentions(String id, List<Mentions.Mention> mentions) {
         return listing(
                         id,
@@ -316,6 +325,7 @@ public record BookListings(PageContext context, Messages text) {
                 "no-payouts");
     }
 
+    /** One payout: its parts, their sum against what was paid out, and a form for the bank's amount. */
     Listing payout(String account, Payout payout) {
         String rows = address(account, "/rows", payout.days()) + "&payout=" + LocalUrls.encode(payout.id());
         String currency = payout.currency();

@@ -23,7 +23,11 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.admin.AdminStore;
 
-/** The buttons of one delivery: retry, resend, release, resolve, and "The shop has it". */
+/**
+ * Carries out the buttons of one delivery in the console: retry, resend, release, resolve, "The shop has it" (book a
+ * recovered payment without sending it) and "The shop lacks this" (deliver what was declared booked by hand). Except
+ * for a retry, an action is refused with 409 if the task has changed since its page was shown.
+ */
 public final class DeliveryActions {
     private final AdminStore store;
     private final OperationsStore operations;
@@ -82,12 +86,18 @@ public final class DeliveryActions {
         };
     }
 
-    /** The delivery's page, if the form was on it. A question's page is no place to return to once it is answered. */
+    /**
+     * The delivery's page, if the form was on it. A release can also come from the page of a discrepancy, which is no
+     * place to return to once that is answered.
+     */
     private static Optional<String> ownPage(AdminRequest call, TaskRow task) {
         return call.formPage().filter(("/tasks/" + task.id())::equals);
     }
 
-    /** A hold leaves the version as it is, but pages offer only its end during one. */
+    /**
+     * True if the task has changed since the page was shown. Holding or releasing a task does not change its version,
+     * so this also checks that the action is a release (or "The shop has it") exactly if the task awaits one.
+     */
     private static boolean isOutdated(AdminRequest call, TaskRow task, String action) {
         return !TaskView.of(task).version().equals(call.requiredField("version"))
                 || (call.formPage().isPresent()
@@ -115,7 +125,10 @@ public final class DeliveryActions {
         };
     }
 
-    /** A release answers the delivery's current question, which must be the one that the page showed. */
+    /**
+     * If a discrepancy asks whether a held event is the same money as a hand booking, releasing the event answers "no".
+     * So the discrepancy that the page showed must still be open.
+     */
     private void requireOpen(String discrepancy) {
         if (!discrepancy.matches("\\d{1,18}")
                 || discrepancies

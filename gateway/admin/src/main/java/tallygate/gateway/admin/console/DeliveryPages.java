@@ -61,6 +61,10 @@ public final class DeliveryPages {
                 AdminRoute.get("/tasks.csv", Permission.READ, this::export));
     }
 
+    /**
+     * Shows the filtered deliveries. The first page of failed ones also groups them by cause, and the parameter
+     * {@code replay} adds a preview of sending the selection again.
+     */
     private AdminResponse list(AdminRequest call) {
         PageContext context = views.context(call);
         TaskList.Filters filters = TaskList.Filters.of(call::query, context);
@@ -72,6 +76,7 @@ public final class DeliveryPages {
         if (!filters.get("q").isEmpty() && found.tasks().size() == 1) {
             return AdminResponse.seeOther("/tasks/" + found.tasks().getFirst().id());
         }
+        // No task has this id. Look in statements, discrepancies and rejected webhooks, then try it as a prefix.
         if (!filters.get("q").isEmpty() && found.tasks().isEmpty()) {
             List<Mentions.Mention> elsewhere = mentions.find(filters.get("q"), StatementPages.language(context));
             if (!elsewhere.isEmpty()) {

@@ -48,7 +48,10 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.admin.AdminStore;
 
-/** Lists, assigns and resolves reconciliation discrepancies. */
+/**
+ * The console's list of discrepancies and the page of one. That page offers the <em>answers</em> that fit its kind: the
+ * ways in which an operator can resolve it, each with what it does to the money.
+ */
 public final class DiscrepancyPages {
     private static final int ROWS = 50;
     private static final String[] FILTERS = {"source", "kind", "order", "from", "through", "show"};
@@ -197,6 +200,11 @@ public final class DiscrepancyPages {
         return store.find(call.id("id")).orElseThrow(() -> ProblemException.notFound("error.no-discrepancy"));
     }
 
+    /**
+     * Shows the amounts, the links and the answers that the reader may give. Two kinds differ: an open question whether
+     * an event repeats a hand booking has a page of its own, and the discrepancy about a receiver's unfamiliar 2xx
+     * response gets a {@link DoubtSection}.
+     */
     private AdminResponse show(AdminRequest call) {
         PageContext context = views.context(call);
         DiscrepancyRow discrepancy = find(call);
@@ -258,6 +266,7 @@ public final class DiscrepancyPages {
         return views.table(call, shown);
     }
 
+    /** For an order that is paid although its saga rolled back: offers to run the saga again, or says why not. */
     private void addSaga(PageContext context, Listing list, DiscrepancyRow discrepancy, SagaAdminStore.Row saga) {
         list.link(context.text("saga.open"), SagaWording.address(saga.id()));
         if (discrepancy.status() == DiscrepancyStatus.RESOLVED) {
@@ -272,6 +281,10 @@ public final class DiscrepancyPages {
         }
     }
 
+    /**
+     * Adds the forms for a user who may reconcile: deliver the missing payment if that is still possible, mark an
+     * unknown event type as harmless, resolve, and assign. A resolved discrepancy can at most be reopened.
+     */
     private Listing withForms(
             PageContext context, Listing list, DiscrepancyRow discrepancy, Optional<FormReport> doubt) {
         String path = "/discrepancies/" + discrepancy.id();
@@ -314,7 +327,8 @@ public final class DiscrepancyPages {
                     version(discrepancy),
                     Field.preset("", "reason", DiscrepancyMove.Resolve.HARMLESS));
         }
-        // A doubted response has answers of its own, and is closed by hand only once it is known to be a failure.
+        // The discrepancy about an unfamiliar response has answers of its own, and is resolved here only once that
+        // response is known to be a failure. Nor can one be resolved while a saga's new run needs the money.
         if (doubt.filter(report -> report.form().verdict() != Verdict.FAILURE).isEmpty()
                 && moves.unfinishedRerun(discrepancy).isEmpty()) {
             String answer = DiscrepancyKinds.answer(discrepancy);
@@ -335,7 +349,11 @@ public final class DiscrepancyPages {
                         Field.optional(context.text("common.note"), "reason"));
     }
 
-    /** One that has closed by itself would only close again, and an answer about a hand booking has been carried out. */
+    /**
+     * Offers to reopen a discrepancy that an operator has resolved; one that closed by itself would only close again.
+     * An answer about a hand booking has been carried out, so the page points to the order's page instead. It does so
+     * too if the missing money has reached the ledger since.
+     */
     private Listing offerReopening(PageContext context, Listing list, DiscrepancyRow discrepancy) {
         boolean isOfMissingMoney = AdjustmentPlanner.acceptance(discrepancy).isPresent();
         if (!discrepancy.isAccepted()) {

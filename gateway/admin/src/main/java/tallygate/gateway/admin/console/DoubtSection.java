@@ -16,7 +16,14 @@ import tallygate.gateway.response.FormReport;
 import tallygate.gateway.response.StoredForm.Verdict;
 import tallygate.gateway.saga.SagaId;
 
-/** What the page of a {@code success-doubted} has beyond that of any discrepancy. */
+/**
+ * The extra rows and answers on the page of a discrepancy {@code success-doubted}. That discrepancy opens when a
+ * receiver or saga participant responds 2xx with an unfamiliar <em>form</em>: a body that, apart from ids and messages,
+ * differs from its known successes. The operator says whether the form means success or failure.
+ *
+ * @param report the form, and the deliveries or sagas that count as done because of it
+ * @param sample the masked start of one such body; empty if the reader may not view payloads
+ */
 record DoubtSection(PageContext context, DiscrepancyRow discrepancy, FormReport report, String sample) {
     List<Row> rows() {
         List<Row> rows = new ArrayList<>();
@@ -70,6 +77,7 @@ record DoubtSection(PageContext context, DiscrepancyRow discrepancy, FormReport 
         if (verdict != Verdict.FAILURE) {
             offer(list, context.text("doubt.is-failure"), context.text("doubt.is-failure-lead"), Answer.FAILURE, false);
         }
+        // The first form was only assumed to be the success, so the operator may say that it is the failure.
         report.first()
                 .filter(_ -> verdict != Verdict.FAILURE)
                 .ifPresent(first -> offer(

@@ -101,6 +101,7 @@ public final class LanePages {
                 .orElseThrow(() -> ProblemException.notFound("error.no-route", call.path("route")));
     }
 
+    /** A route's page: its load on each node, what delays it, its history, and the actions that the reader may take. */
     private AdminResponse show(AdminRequest call) {
         PageContext context = views.context(call);
         LaneView lane = find(call);
@@ -156,7 +157,11 @@ public final class LanePages {
                         history.read(new Subject.Route(lane.route()), call, language)));
     }
 
-    /** After an operator has called the first form a failure, the first one that counts as success. */
+    /**
+     * Says which 2xx body counts as the route's success. That is normally the first form (the body without its varying
+     * values) that the route returned. If an operator has called that a failure, it is the earliest form that counts as
+     * success.
+     */
     private Optional<String> firstForm(PageContext context, LaneView lane) {
         return forms.forms(Responder.route(lane.route())).stream()
                 .filter(StoredForm::mayBeSuccess)

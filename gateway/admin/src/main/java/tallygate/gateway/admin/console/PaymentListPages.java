@@ -32,7 +32,7 @@ import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.store.OrderSagaState;
 import tallygate.gateway.task.TaskRow;
 
-/** The console's main list, which is also the target of its search. */
+/** The console's list of payments, which is also where its search box leads. */
 public final class PaymentListPages {
     public static final List<String> STATES = List.of("paid", "refunded", "charged-back", "authorised", "reversed");
     public static final List<String> DELIVERIES =
@@ -77,12 +77,18 @@ public final class PaymentListPages {
                 SearchLinks.reveal(call, call.query("q").orElse("")));
     }
 
+    /**
+     * Lists the matching payments. A first page without filters redirects if the text means something more specific: an
+     * exact order to that order's page, a task's id to the deliveries, and a saga's id to the saga. A text such as
+     * {@code #1001} that finds nothing is searched again without the {@code #}.
+     */
     private AdminResponse list(AdminRequest call) {
         String text = text(call);
         boolean isTest = PaymentListApi.isTest(call);
         Map<String, String> given = new LinkedHashMap<>();
         FILTERS.forEach(name -> call.query(name).ifPresent(value -> given.put(name, value)));
         PaymentList.Found found = find(call, isTest);
+        // If the text names a customer, their events are listed too, since some belong to no payment.
         List<TaskRow> events =
                 text.isEmpty() || call.query("after").isPresent() ? List.of() : operations.ofCustomer(text);
         if (given.isEmpty() && call.query("after").isEmpty()) {
@@ -142,6 +148,7 @@ public final class PaymentListPages {
                         queries.accountsToOffer(text)));
     }
 
+    /** The listed orders whose saga has rolled back. */
     private Set<String> undoneOrders(PaymentList.Found found) {
         return found.lines().stream()
                 .map(PaymentLine::order)

@@ -81,7 +81,11 @@ public final class PaymentPages {
         return views.page(call, "paymentEntries", Map.of("query", query, "entries", page.rows(), "next", next));
     }
 
-    /** Asks for the password first, so that the operator confirms the entries themselves and not a saved form. */
+    /**
+     * Shows the entries that a void, its undoing or a move to another order would add. It warns if the target order is
+     * paid already, or if a void would leave the order below zero. The route asks for the password before this page, so
+     * that the operator confirms these entries and not a form that was saved meanwhile.
+     */
     private AdminResponse review(AdminRequest call) {
         Correction correction = AdjustmentsApi.correction(call);
         Optional<String> order =

@@ -34,7 +34,11 @@ import tallygate.gateway.reconcile.books.PeriodReport;
 import tallygate.gateway.reconcile.books.PeriodReports;
 import tallygate.gateway.reconcile.statement.Period;
 
-/** Each account's coverage, the last seven days, and open discrepancies. */
+/**
+ * The console's start page for reconciliation: how far each account is reconciled, the status of the last seven days
+ * and of two months, and the open discrepancies. A <em>certificate</em> is the stored result of reconciling one day,
+ * and says whether that day is complete.
+ */
 public final class ReconciliationPage {
     private static final int DAYS = 7;
 
@@ -133,7 +137,12 @@ public final class ReconciliationPage {
                 open > 0 ? "wait" : summary.tone());
     }
 
-    /** A day is complete only if it is for every account that was open, also those without a certificate. */
+    /**
+     * A day is complete only if every account has a complete certificate for it. An account without a certificate
+     * counts against the day, unless the day is before that account's opening.
+     *
+     * @param beforeOpening by account, the shown days that are before its opening
+     */
     private Row row(PageContext context, LocalDate day, Map<String, List<LocalDate>> beforeOpening) {
         Map<String, Boolean> certified = statements.certificates(day).stream()
                 .collect(Collectors.toMap(
@@ -173,6 +182,7 @@ public final class ReconciliationPage {
                 .toList();
     }
 
+    /** False if the account's report calls the day incomplete now, whatever the stored certificate says. */
     private boolean isStillComplete(StoredCertificate certificate) {
         return accountNamed.apply(certificate.source()).stream()
                 .flatMap(account -> reports.days(account, Period.of(certificate.day())).stream())

@@ -36,8 +36,9 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.admin.AdminStore;
 
 /**
- * Shows whether and what a task sends, rebuilt from the stored event and the route's current settings. Each view is
- * audited.
+ * Previews what a task sends to its receiver, and whether the route's condition {@code select} chooses its payment.
+ * Both are rebuilt from the stored event and the route's current settings, so they may differ from what was sent. A
+ * caller can try another JMESPath expression without changing the route. Nothing is sent, and each view is audited.
  */
 public final class RequestPages {
     private static final Parameter<String> BODY =
@@ -135,8 +136,8 @@ public final class RequestPages {
     }
 
     /**
-     * Masked before an expression sees it, which could otherwise move a personal detail into a harmless field or test
-     * for it.
+     * Masks the payload before an expression sees it. The expression could otherwise move a personal detail into a
+     * field that is not masked, or test for its value.
      */
     private static TaskContent masked(TaskContent content) {
         return new TaskContent(content.request(), masked(content.content()).getBytes(StandardCharsets.UTF_8));

@@ -33,7 +33,10 @@ import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.saga.store.SagaAdminStore;
 
-/** Sagas, their steps and their dead letters. */
+/**
+ * The console's pages of sagas and their <em>dead letters</em>, which are requests to participants that ran out of
+ * retries. A <em>held</em> saga neither continues nor rolls back until an operator acts.
+ */
 public final class SagaPages {
     private static final int ROWS = 50;
     private static final int DEAD_LETTERS_MAX = 200;
@@ -186,7 +189,7 @@ public final class SagaPages {
         return views.page(call, "saga", Map.of("list", list, "steps", steps, "payment", outlook.payment()));
     }
 
-    /** The saga's own error is the one that began the rollback. */
+    /** The errors of the failed compensations. The saga's own error is only the one that began the rollback. */
     private Optional<String> failedUndoings(PageContext context, SagaAdminStore.Row saga) {
         return store.openDeadLetters(saga.id()).stream()
                 .filter(SagaPages::isUndoing)
@@ -194,6 +197,7 @@ public final class SagaPages {
                 .reduce((one, other) -> one + " " + other);
     }
 
+    /** True for a compensation, whose request id has the form {@code SAGA:c:s3}. */
     private static boolean isUndoing(SagaAdminStore.Letter letter) {
         return letter.requestId().contains(":c:");
     }
@@ -216,6 +220,10 @@ public final class SagaPages {
                         request.group(2)));
     }
 
+    /**
+     * Offers what the saga's state allows: retrying or skipping dead letters, rolling back a running saga, marking a
+     * failed rollback as done by hand, and running a rolled-back saga again.
+     */
     private void addActions(
             PageContext context,
             Listing list,
@@ -237,6 +245,8 @@ public final class SagaPages {
         }
         switch (saga.status()) {
             case CREATED, RUNNING -> {
+                // The operator must first check that the last step took no effect. The field "checked" ties that check
+                // to the state which this page shows.
                 if (mayCompensate && saga.isHeld()) {
                     list.choice(
                             context.text("saga.compensate"),
@@ -264,12 +274,15 @@ public final class SagaPages {
         }
     }
 
-    /** A sentence to append if a broker or a participant has accepted one of these requests; otherwise empty. */
+    /**
+     * A warning that one of these requests may still be queued and take effect after the operator has acted. Empty
+     * unless a broker or a participant has accepted one of them.
+     */
     private static String queueWarning(
             PageContext context, List<SagaAdminStore.Letter> letters, List<SagaAdminStore.Line> lines) {
         List<String> requests =
                 letters.stream().map(SagaAdminStore.Letter::requestId).toList();
-        // A prompt result can overtake the record of its message.
+        // A result counts too, since it can arrive before the message was recorded as accepted.
         boolean mayBeQueued = lines.stream()
                 .anyMatch(line -> requests.contains(line.request())
                         && (line.outcome().equals("accepted") || line.what().equals("result")));

@@ -51,7 +51,7 @@ import tallygate.gateway.task.admin.AdminStore;
 import tallygate.gateway.task.work.ProbeStore;
 import tallygate.signature.RawRequest;
 
-/** An order's page, and the pages of one delivery and its payload. */
+/** The console's page of an order, with all its deliveries, and the pages of one delivery and of its payload. */
 public final class TaskPages {
     private static final Parameter<String> VIEW = Parameter.of(
             "view", ValueType.oneOf("content", "raw", "headers"), "content, raw or headers; default content");
@@ -124,7 +124,11 @@ public final class TaskPages {
                 .orElseThrow(() -> ProblemException.notFound("error.no-task", call.path("id")));
     }
 
-    /** A delivery without an order has the page to itself. Around a correction, the order that its payment is on now is meant. */
+    /**
+     * Shows the page of the task's order, or one with only this task if it has no order. A task keeps its order when
+     * its payment is moved to another. So links before and after a correction have the parameter {@code current} or
+     * {@code corrected}, and get the order that the payment is on now.
+     */
     private AdminResponse orderOfDelivery(AdminRequest call) {
         TaskRow task = find(call);
         Optional<String> movedTo = call.query("current")
@@ -146,7 +150,8 @@ public final class TaskPages {
         if (!order.id().isEmpty()) {
             tasks.addAll(operations.ofOrder(order.id()));
         }
-        // That list is capped, and lacks a held event that does not have its order yet.
+        // That list is capped, and lacks a held event that does not have its order yet. So add the requested task,
+        // those that an open discrepancy names, and those whose entry is not delivered yet.
         Set<TaskId> listed = tasks.stream().map(TaskRow::id).collect(Collectors.toCollection(HashSet::new));
         Stream<TaskId> doubted = order.discrepancies().stream()
                 .filter(row -> namesTaskOf(order.id(), row.finding()))
@@ -181,14 +186,21 @@ public final class TaskPages {
                                 askable)));
     }
 
-    /** A discrepancy about several orders names a task of one of them only. A hand booking's is about the same money. */
+    /**
+     * Whether the discrepancy's task belongs on this order's page. A discrepancy about several orders names a task of
+     * only one of them. One about a hand booking always belongs, since its task may be the same money.
+     */
     private static boolean namesTaskOf(String order, DiscrepancyFinding finding) {
         return finding.bizId().isEmpty()
                 || finding.bizId().equals(order)
                 || finding.kind().equals(LedgerFindings.BOOKED_BY_HAND);
     }
 
-    /** An answer is all that is known of an order without a payment, and of money that the ledger lacks or has reversed. */
+    /**
+     * The discrepancies that an operator has resolved and of which the ledger shows nothing: all of them for an order
+     * without a payment, and otherwise those about a movement that the ledger lacks or has reversed. Example: an
+     * operator said that the shop has a refund of 7.00 whose webhook never came. That added no entry.
+     */
     private List<DiscrepancyRow> answeredOutsideLedger(PaymentListApi.Order order) {
         Map<String, Long> entered = order.ledger().entries().stream()
                 .collect(Collectors.toMap(

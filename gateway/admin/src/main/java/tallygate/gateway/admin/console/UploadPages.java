@@ -130,6 +130,9 @@ public final class UploadPages {
                 .map(first -> StatementsApi.period(first, through.filter(text -> !text.isEmpty())));
     }
 
+    /**
+     * Waits briefly for the job. Redirects to the result if it has reconciled days, and otherwise to the job's page.
+     */
     private AdminResponse follow(AdminRequest call, StatementJob job) {
         boolean reconciled = StatementsApi.succeedsWithin(job, WAIT, StatementPages.language(views.context(call)))
                 && !job.reports().isEmpty();
@@ -140,7 +143,7 @@ public final class UploadPages {
                 : progress(call, job);
     }
 
-    /** Names the form's page, to which a job that fails later returns. */
+    /** Redirects to the job's page. The link names the form's page, to which the user returns if the job fails. */
     private static AdminResponse progress(AdminRequest call, StatementJob job) {
         return AdminResponse.seeOther("/statements/jobs/" + job.id()
                 + call.formPage().map(page -> "?back=" + LocalUrls.encode(page)).orElse(""));
@@ -153,6 +156,7 @@ public final class UploadPages {
         return days.isOneDay() ? "/statements?day=" + days.first() : BookListings.address(job.account(), "", days);
     }
 
+    /** The job's page: its progress while it runs, and then its result or the preview of its files. */
     private AdminResponse job(AdminRequest call) {
         StatementJob job = StatementsApi.job(statementService, call);
         PageContext page = views.context(call);
@@ -175,7 +179,7 @@ public final class UploadPages {
                 views.text(page, "statementProgress", values).getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** The days between the files for which a kind of statement is missing. */
+    /** The days of the uploaded period that one of the uploaded statement formats does not cover. */
     private static String gaps(StatementJob job) {
         Map<String, Set<LocalDate>> byFormat = job.imported().stream()
                 .filter(file -> file.preview().coversDays())

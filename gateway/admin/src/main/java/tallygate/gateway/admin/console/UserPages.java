@@ -31,7 +31,10 @@ import tallygate.gateway.identity.Role;
 import tallygate.gateway.identity.TokenOwnership;
 import tallygate.gateway.identity.User;
 
-/** Users with their sessions, and tokens. */
+/**
+ * The console's pages for managing users, their sessions and API tokens. Users and tokens can make tokens, so a
+ * password reset or a revocation asks whether to revoke those too, and a change of role says which it would revoke.
+ */
 public final class UserPages {
     private static final String WITH_TOKENS = "withTokens";
 
@@ -142,7 +145,10 @@ public final class UserPages {
         return call.form(WITH_TOKENS).or(() -> call.query(WITH_TOKENS)).map(Boolean::valueOf);
     }
 
-    /** Not as a notice, which is cut off at a length that fits a URL. */
+    /**
+     * Shows the page with the tokens and users that were granted with the old password or token. A notice would cut
+     * that list off at a length that fits a URL.
+     */
     private AdminResponse naming(GrantedAccess granted, AdminRequest call, Listing list) {
         PageContext context = views.context(call);
         TokenWording.of(granted).forEach(sentence -> list.remark(context.text(sentence)));
@@ -318,7 +324,10 @@ public final class UserPages {
         return Cell.withIcon("idle", context.text(token.revokedAt().isPresent() ? "user.revoked" : "user.expired"));
     }
 
-    /** An expired token can be revoked, which ends its alert. The tokens of a revoked one can still follow it. */
+    /**
+     * The token's revoke button. An expired token still has one, since revoking ends its alert. A revoked token has one
+     * for the valid tokens that were made with it, if there are any.
+     */
     private static Cell revocation(PageContext context, AccessToken token, List<AccessToken> made) {
         String path = "/tokens/" + token.id() + "/revoke";
         if (token.revokedAt().isEmpty()) {

@@ -7,7 +7,10 @@ import tallygate.gateway.history.EndpointCounts;
 import tallygate.gateway.history.HistoryStore.HourRow;
 import tallygate.gateway.history.RouteCounts;
 
-/** Consecutive hours in which a route was slow or failing. */
+/**
+ * Consecutive hours in which a route was slow or failing, for the notes below the history charts. An hour counts if
+ * over 1% of its deliveries were late, or if at least 5 attempts and over 10% of all attempts failed.
+ */
 public record SlowPeriod(String route, Interval interval) {
     private static final int LATE_PERCENT = 1;
     private static final int FAILED_PERCENT = 10;

@@ -15,7 +15,7 @@ import tallygate.gateway.history.HistoryStore;
 public record Window(Range range, Instant until) {
     static final Duration HOUR = Duration.ofHours(1);
 
-    /** The codes are those of the list of deliveries. */
+    /** The length of a window. Its code is the same as in the time filter of the list of deliveries. */
     public enum Range {
         DAY("24h", 1),
         WEEK("7d", 7),

@@ -38,6 +38,7 @@ public final class ManualSearch {
         List<ManualSection> sections = sectionsByLanguage.computeIfAbsent(language, ManualSearch::read);
         List<String> all = ManualText.terms(query);
         List<String> terms = withoutJoints(all, sections);
+        // A section must contain about half of the terms.
         int needed = Math.min((all.size() + 1) / 2, terms.size() / 2 + 1);
         Map<String, Double> rarity =
                 terms.stream().collect(Collectors.toMap(term -> term, term -> rarity(term, sections)));
@@ -89,8 +90,9 @@ public final class ManualSearch {
     }
 
     /**
-     * A term gets up to one point in the text, and more in a heading or title. Rare terms weigh more. One provider's page
-     * counts little unless the query names the provider.
+     * The section's relevance; 0 leaves it out. A term gets up to one point in the text, and more in a heading or
+     * title. Rare terms weigh more, and the sum is reduced by the square of the weighted share of terms that were
+     * found. One provider's page counts little unless the query names the provider.
      *
      * @param needed so many of the terms must be found
      */

@@ -27,9 +27,12 @@ import tallygate.signature.LetterCase;
 import tallygate.signature.RawRequest;
 
 /**
- * Routes management requests. Before a route runs, it checks authentication, the rate limit, permissions, the CSRF
- * token, password confirmation, the input and the idempotency key, in that order. The shop's calls are bounded by
- * {@link ShopCallLimiter} instead of a rate.
+ * Routes the requests of the API and the console, and turns every failure into a response. Before a route runs, it
+ * checks authentication, the rate limit, permissions, the CSRF token, password confirmation, the input and the
+ * idempotency key, in that order.
+ *
+ * <p>A <em>shop call</em> is a route that the merchant's own services use, such as starting a checkout saga. With a
+ * valid token it has no rate limit; {@link ShopCallLimiter} bounds how many run at once instead.
  */
 public final class AdminDispatcher implements WebServer.Handler {
     private static final Logger log = LoggerFactory.getLogger(AdminDispatcher.class);
@@ -53,6 +56,7 @@ public final class AdminDispatcher implements WebServer.Handler {
     }
 
     /**
+     * @param decryptReasons makes the shop's own words in a stored error readable; applied to GET requests only
      * @param poolSize of the database connection pool
      * @param nanos a monotonic clock
      */
@@ -99,17 +103,18 @@ public final class AdminDispatcher implements WebServer.Handler {
                 .call(() -> admit(request, body));
     }
 
-    /** Only the command line does, for output that people read. */
+    /** Only the command line sends this header, for output that people read. */
     private static boolean asksForChinese(RawRequest request) {
         return request.headerValues("Tallygate-Language").contains("zh");
     }
 
+    /** Limits concurrent shop calls. This comes before authentication, which needs a database connection too. */
     private AdminResponse admit(RawRequest request, InputStream body) {
-        // Before authentication, which needs a database connection too.
         if (!isShopCall(request)) {
             return dispatch(request, body);
         }
         Supplier<AdminResponse> call = () -> dispatch(request, body);
+        // A saga's start waits for a shared commit without a connection, unless an idempotency key must be stored.
         boolean sharesCommit = request.path().equals(START_SAGA)
                 && request.headerValues("Idempotency-Key").isEmpty();
         return (sharesCommit ? shopCalls.runWithoutTurn(call) : shopCalls.run(call)).orElseGet(AdminDispatcher::busy);
@@ -202,7 +207,8 @@ public final class AdminDispatcher implements WebServer.Handler {
                     .or(() -> call.filterPage().filter(_ -> e.problem().status() == 400))
                     .orElseThrow(() -> e);
             var notice = new Notice(false, e.detailOnPage(call.request().path()));
-            // Another site must not fill in a form. A page of our own may merely have an outdated token.
+            // Keep the input only if it came from our own page, whose CSRF token may merely be outdated. Another site
+            // must not fill in a form.
             if (!route.isWrite()
                     || passesCsrfCheck(call)
                     || call.header("Sec-Fetch-Site").isPresent()) {
@@ -212,7 +218,10 @@ public final class AdminDispatcher implements WebServer.Handler {
         }
     }
 
-    /** The sign-in forms are refused in place; all others on the page that they return to. */
+    /**
+     * Writes a refused form's input back into an HTML page. The sign-in forms respond with the error page itself. Any
+     * other form has redirected, and its input was saved for the page that follows.
+     */
     private AdminResponse withRefusedInput(AdminRequest call, AdminResponse response) {
         if (!(response instanceof AdminResponse.Whole(HttpReply page))
                 || !page.contentType().startsWith("text/html")) {
@@ -236,7 +245,7 @@ public final class AdminDispatcher implements WebServer.Handler {
         }
     }
 
-    /** The shop's calls have no fixed rate, provided that their token is valid. */
+    /** Applies the rate limit, except to a shop call with a valid token, and runs the route. */
     private AdminResponse invoke(AdminRequest call, AdminRoute route) {
         if (route.isShopCall() && route.access().needs().isEmpty()) {
             // The action checks a token in the body, so only its refusals count.
@@ -283,6 +292,7 @@ public final class AdminDispatcher implements WebServer.Handler {
                 runsOnce ? checked -> idempotencyFilter.runOnce(checked, route, key.get()) : route.action());
     }
 
+    /** Empty if the route may run. Otherwise returns the redirect or error to send, or throws a 403. */
     private Optional<AdminResponse> checkAccess(AdminRequest call, AdminRoute route) {
         Caller caller = call.caller();
         Optional<String> redirect =

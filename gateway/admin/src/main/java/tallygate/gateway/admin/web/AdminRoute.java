@@ -125,8 +125,8 @@ public record AdminRoute(String method, String pattern, Access access, Doc doc, 
     }
 
     /**
-     * One of the shop's own calls: it admits {@link Permission#SHOP}, and has no fixed rate for a valid token. Its
-     * action must be safe to repeat, even while it is running.
+     * Marks a call that the merchant's own services make. It admits {@link Permission#SHOP}, and has no rate limit for
+     * a valid token. Its action must be safe to repeat, even while it is running.
      */
     public AdminRoute forShop() {
         return alsoFor(List.of(Permission.SHOP));
@@ -202,14 +202,14 @@ public record AdminRoute(String method, String pattern, Access access, Doc doc, 
                 doc.preview()));
     }
 
-    /** All of these in one page. */
+    /** Declares that the response is a list of this type that always has only one page. */
     public AdminRoute lists(Class<?> type) {
         String meaning = "has no effect: this list has one page";
         return pages(type, Parameter.text("after", meaning).as(Parameter.Use.UNUSED))
                 .query(Parameter.of("limit", ValueType.WHOLE, meaning).as(Parameter.Use.UNUSED));
     }
 
-    /** A page of these, with {@code limit} and the cursor. */
+    /** Declares that the response is one page of a list of this type, selected by a limit and the given cursor. */
     public AdminRoute pages(Class<?> type, Parameter<?> after) {
         return with(new Doc(
                         doc.summaryKey(),

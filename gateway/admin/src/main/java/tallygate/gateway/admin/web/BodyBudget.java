@@ -3,11 +3,12 @@ package tallygate.gateway.admin.web;
 import java.util.concurrent.Semaphore;
 
 /**
- * Bounds the bytes of the request bodies in progress, in three pools.
+ * Limits the memory that request bodies on the management port take together. A request whose body gets no share is
+ * answered with 429.
  *
- * <p>A small body comes from a pool that is open to all, so that a checkout needs no authentication before it is read.
- * Any other body, and a small one while that pool is empty, comes from the pool of its kind of caller. Unauthenticated
- * callers therefore cannot take what valid tokens need.
+ * <p>There are three pools. A small body comes from the one that is open to all, so that a checkout needs no
+ * authentication before it is read. Any other body, and a small one while that pool is exhausted, comes from the pool
+ * for authenticated or for anonymous callers. Anonymous callers therefore cannot take what valid tokens need.
  */
 final class BodyBudget {
     static final int BODY_MAX = 1 << 20;
@@ -48,7 +49,7 @@ final class BodyBudget {
             return tryHold(isAuthenticated ? authenticated : anonymous, wanted);
         }
 
-        /** Replaces what is held; on failure nothing is. */
+        /** Gives back what this share holds, and takes the wanted bytes. If that fails, it holds nothing. */
         private synchronized boolean tryHold(Semaphore from, int wanted) {
             shrinkTo(0);
             if (!from.tryAcquire(wanted)) {

@@ -11,10 +11,12 @@ import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
 /**
- * Runs a write once per {@code Idempotency-Key} and replays its response. Responses that hold a secret are not stored.
+ * Runs an API write once per {@code Idempotency-Key} and replays its response. Responses that hold a secret are not
+ * stored.
  *
- * <p>A key without a response belongs to a call that is running or was interrupted. The shop's calls are safe to
- * repeat, so they run again. That needs no cleaning up after a failure, for which the database or the node may be gone.
+ * <p>A key without a response belongs to a call that is running or was interrupted, and a repeat normally gets 409. The
+ * routes for the merchant's services ({@link AdminRoute#forShop}) are safe to repeat, so they run again instead. Their
+ * keys therefore need no cleaning up after a failure, when the database or the node may be gone.
  */
 final class IdempotencyFilter {
     private static final int KEY_MAX = 128;
@@ -74,6 +76,8 @@ final class IdempotencyFilter {
             }
             return reply;
         } catch (ProblemException | InvalidArgumentException e) {
+            // A refusal frees the key. A shop's call that may have taken effect keeps it, so that its next try is known
+            // to be a repeat.
             boolean mayHaveTakenEffect = call.isRepeat()
                     || (e instanceof ProblemException failure
                             && failure.problem().status() >= 500);

@@ -18,16 +18,21 @@ import tallygate.config.key.Suggestion;
 import tallygate.signature.Header;
 
 /**
- * Compares an API request with what its route declares, before the action runs. It refuses where going on would do
- * something other than what was asked. Whatever else has no effect is named in {@link #IGNORED}, so that the
- * caller can see it.
+ * Compares an API request with the parameters and fields that its route declares, before the action runs.
+ *
+ * <p>A write is refused with 400 if ignoring part of it would do something other than what was asked. Example:
+ * {@code ?dryRun=true} on a route without a preview would really execute, and a misspelt filter would make a bulk retry
+ * select too much. Other unknown query parameters are ignored, and named in the response header {@link #IGNORED}.
  */
 public final class InputCheck {
     public static final String IGNORED = "Tallygate-Ignored";
 
     private static final int IGNORED_MAX = 20;
 
-    /** A shorter name is one letter away from too many others, as {@code to} is from the cache breaker {@code ts}. */
+    /**
+     * Typos are only looked for in names at least this long. A shorter one is one letter away from too many others, as
+     * {@code to} is from the cache breaker {@code ts}.
+     */
     private static final int SLIP_LENGTH_MIN = 4;
 
     /** The filters of other routes. A bulk action that dropped one would select too much. */
@@ -59,10 +64,10 @@ public final class InputCheck {
     private final Set<String> ignored = new LinkedHashSet<>();
 
     /**
-     * Something that the route takes.
+     * A query parameter, body field or path variable that the route declares.
      *
-     * @param given its values in the right place
-     * @param form says how to send it
+     * @param given the values that the request has for it, in the declared place
+     * @param form the error that says how to send it
      */
     private record Declared(String name, ValueType<?> type, List<String> given, boolean mayBeEmpty, Sentence form) {
         boolean agreesWith(String text) {
@@ -145,6 +150,11 @@ public final class InputCheck {
         }
     }
 
+    /**
+     * Checks a write's value under a name that is not declared in that place. If the name is a declared one that is
+     * misplaced or misspelt, the value must agree with what was sent in the right place. Otherwise it is refused only
+     * if it looks like a filter.
+     */
     private void checkUnknown(String name, String text) {
         checkPreview(name, text);
         Optional<Declared> meant = declared()
@@ -181,6 +191,7 @@ public final class InputCheck {
                         && fields.stream().anyMatch(field -> JsonBody.has(field, Input.Rule.FILTER)));
     }
 
+    /** Refuses any spelling of a request for a preview, unless the route's own flag for that is set too. */
     private void checkPreview(String name, String text) {
         if (!Previews.isName(name) || Previews.isDeclined(text)) {
             return;
@@ -212,7 +223,10 @@ public final class InputCheck {
         strict.ifPresent(call::body);
     }
 
-    /** Upload libraries add text fields of their own, such as {@code name}. */
+    /**
+     * Refuses an undeclared body field only if it asks for a preview, is a filter, or resembles a query parameter that
+     * is not plain text. Upload libraries add text fields of their own, such as a file's name.
+     */
     private void checkUnknownField(String name, String text) {
         checkPreview(name, text);
         if (route.doc().query().values().stream()

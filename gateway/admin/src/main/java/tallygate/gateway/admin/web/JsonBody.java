@@ -92,6 +92,10 @@ final class JsonBody {
         return fields;
     }
 
+    /**
+     * Reads one JSON object into a record. A field may come under a synonym, such as {@code orderId} for {@code bizId},
+     * but not with two different values. An unknown field is refused, unless it only declines a preview.
+     */
     private static <T> T object(JsonParser json, String name, Class<T> type) throws IOException {
         if (!json.hasToken(JsonToken.START_OBJECT)) {
             throw ProblemException.badRequest(name, "error.not-an-object");

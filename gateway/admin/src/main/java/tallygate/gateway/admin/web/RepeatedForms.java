@@ -16,11 +16,12 @@ import tallygate.gateway.runtime.StoreException;
 import tallygate.signature.Header;
 
 /**
- * Lets a console form act once, however often the browser sends it. Each form that a page shows has a key of its own,
- * which is stored like the API's idempotency keys, with the page that followed.
+ * Lets a console form act once, however often the browser sends it, as after a double click. Each rendered form has a
+ * random hidden field {@code once}. A digest of the submitted form is stored like the API's idempotency keys, with the
+ * address of the page that followed, and a repeat is redirected there.
  *
- * <p>A browser shows only the response to the last click. So a response that has a secret, such as a new password, stays
- * in this node's memory for a moment, and is never stored.
+ * <p>A browser shows only the response to the last click. So a response that has a secret, such as a new password,
+ * stays in this node's memory for a moment, and is never stored.
  */
 final class RepeatedForms {
     private final IdempotencyStore store;
@@ -51,6 +52,7 @@ final class RepeatedForms {
                 call.request().target() + "\n" + new String(call.request().body(), StandardCharsets.ISO_8859_1));
         var own = new CompletableFuture<AdminResponse>();
         CompletableFuture<AdminResponse> first = recent.asMap().putIfAbsent(key, own);
+        // This node has just had the same form. Share its response, or run again if it failed.
         if (first != null) {
             AdminResponse response = first.exceptionally(_ -> null).join();
             return response == null ? runOnce(call, route) : response;

@@ -6,8 +6,11 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * How long requests have been in this node. While the process is stopped they wait unseen in the kernel's buffers, so
- * one that is read just after a stall counts from the stall's start.
+ * Measures how long a request may have waited in this node, so that an action can refuse one whose caller has long
+ * given up. Starting a saga does so.
+ *
+ * <p>While the process is suspended, requests wait unseen in the kernel's buffers. So a request that is read just after
+ * such a stall counts from the stall's start: after a pause of 60 seconds, it is 60 seconds old.
  */
 public final class RequestAge {
     /** How often {@link #tick} is to be called. */
@@ -37,6 +40,7 @@ public final class RequestAge {
     synchronized long tick() {
         long now = nanos.getAsLong();
         if (now - lastTick > STALL_NANOS) {
+            // A stall that begins before the previous backlog was read keeps the earlier start.
             if (lastTick - caughtUpAt >= 0) {
                 stallStart = lastTick;
             }
@@ -50,7 +54,10 @@ public final class RequestAge {
         return ScopedValue.where(CURRENT, () -> nanos.getAsLong() - arrivedAt).call(handler::get);
     }
 
-    /** Tells, at any later time and on any thread, whether the request that this thread handles is older. */
+    /**
+     * Returns a test of whether the request that this thread handles is older than the limit. The test can be run later
+     * and on any thread, and is always false outside a request.
+     */
     public static BooleanSupplier exceeds(Duration limit) {
         LongSupplier age = CURRENT.orElse(() -> 0);
         return () -> age.getAsLong() > limit.toNanos();

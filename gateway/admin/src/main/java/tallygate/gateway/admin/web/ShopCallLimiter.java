@@ -7,8 +7,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Bounds the shop's calls by the work in progress. They may use half of the connection pool, which leaves the rest to
- * the console and the sagas. A burst waits for its turn, in order of arrival.
+ * Limits how many API calls of the merchant's services, such as starting a saga or reporting a result, run at once.
+ * They may use half of the connection pool, which leaves the rest to the console and the sagas. A burst waits for its
+ * turn, in order of arrival. The caller responds 429 to a call that was not run.
  */
 final class ShopCallLimiter {
     /** About a second of work for a healthy node. */

@@ -63,8 +63,9 @@ public final class LoginAttemptStore {
     }
 
     /**
-     * Applies a verified ID token. One with a role stores it, and a demotion revokes tokens as a local one does. One
-     * without ends the user's sessions and revokes nothing, since a mapping may be at fault.
+     * Stores the role that a verified ID token gives its user. A demotion revokes API tokens as a local one does. If
+     * the ID token gives no role, the user's sessions end but no API token is revoked, since the mapping of groups may
+     * be at fault.
      *
      * @param origin the browser's address
      * @return the user, created at the first login under the first name that is free; empty if there is no role, or no
@@ -103,7 +104,7 @@ public final class LoginAttemptStore {
         notice(session, Rights.ownership(session).exceeding(user.name(), Set.of()));
     }
 
-    /** No admin has made the change, so nobody has been told of these tokens. */
+    /** Marks API tokens for the console's list of what needs attention, since no admin made or saw this change. */
     private static void notice(JdbcSession session, AffectedTokens tokens) throws SQLException {
         for (AccessToken token : tokens.all()) {
             session.update(IdentitySql.NOTICE, token.id());

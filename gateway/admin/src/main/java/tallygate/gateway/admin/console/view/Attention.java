@@ -30,8 +30,11 @@ import tallygate.gateway.identity.AccessToken;
 import tallygate.gateway.ingest.RejectedPayments;
 
 /**
- * What an operator must do now, with each problem once: the incidents, what the database shows before its alert opens,
- * and the remaining alerts.
+ * Builds the console's list of what an operator must do now, with each problem listed once.
+ *
+ * <p>The constructor adds the incidents first, then the problems that the database shows even before an alert opens
+ * (obstructed routes, failed tasks, discrepancies and so on), and last the remaining alerts. Each item removes the
+ * alerts that it covers from {@code unlisted}. So a failing route and its backlog alert make one item.
  */
 public final class Attention {
     private static final Logger log = LoggerFactory.getLogger(Attention.class);
@@ -39,7 +42,10 @@ public final class Attention {
     private static final int EVIDENCE_MAX = 50;
     private static final Set<String> URGENT = Set.of("failed", "dead");
 
-    /** Listed also as symptoms: each waits for a decision of its own, and no other item leads to it. */
+    /**
+     * An alert that is a symptom of another is normally hidden. These are listed anyway: each waits for a decision of
+     * its own, and no other item leads to it.
+     */
     private static final Set<String> DECISIONS = Set.of(AlertKind.SAGA_HELD.code(), AlertKind.SAGA_ROLLED_BACK.code());
 
     /**
@@ -169,7 +175,10 @@ public final class Attention {
         return withReason(context, cause, incident.error().orElse(Sentence.EMPTY));
     }
 
-    /** An alert's text is made for other systems, so it quotes the error with the shop's reason encrypted. */
+    /**
+     * Replaces the error that an alert's text quotes by its readable version. That text is made for other systems, so
+     * the shop's own words in it are encrypted.
+     */
     private static String withReason(PageContext context, String text, Sentence error) {
         return text.replace(error.in(context.alertWording().language()), context.text(error));
     }
@@ -204,6 +213,10 @@ public final class Attention {
         return context.may("operate") && route.isFailing();
     }
 
+    /**
+     * Adds each paused, failing or saturated route that no incident covers, and then the route with the oldest backlog
+     * if it is late and nothing else reports that.
+     */
     private void addRoutes() {
         Set<String> obstructed = new HashSet<>();
         for (LaneView route : now.routes()) {

@@ -20,7 +20,7 @@ import tallygate.gateway.task.WaitReason;
  *
  * @param row the stored task
  * @param task the same as the API shows it, with its status as a word
- * @param isProbing an outcome probe of the failed delivery is pending
+ * @param isProbing the delivery has failed, and the gateway is still asking the receiver whether it took effect
  * @param route the state of its route, while it is pending
  * @param requiresApproval a second user has to approve a resend
  * @param canResend a request to send it again would be accepted
@@ -133,8 +133,9 @@ public record DeliveryView(
     }
 
     /**
-     * Those that the state machine allows and that would have an effect. A hold or a suspicion must be ended first, and a
-     * suppressed sibling is acted on through its carrier.
+     * The buttons that the task's state allows and that would have an effect. A task that is held, or that arrived
+     * under a revoked key, must be released first. A sibling that is not sent has none, since operators act on its
+     * carrier.
      */
     public List<Action> actions(PageContext context) {
         if (task.followsCarrier() || task.status().equals("ignored")) {
@@ -168,13 +169,19 @@ public record DeliveryView(
         return List.copyOf(actions);
     }
 
-    /** Whether the task waits for a release: it is held, or a suspect whose release would let it run. */
+    /**
+     * True if the task waits for a release, so that pages offer no retry, resend or resolve. It is held, or it is
+     * pending or failed and arrived under a revoked signing key.
+     */
     public static boolean offersOnlyRelease(TaskRow task) {
         return task.allows(TaskEvent.RELEASE)
                 || (task.allows(TaskEvent.RELEASE_SUSPECT) && task.allows(TaskEvent.RETRY));
     }
 
-    /** Ending a delivery takes back neither a message that a broker has, nor a request that a receiver has accepted. */
+    /**
+     * Says what ending the delivery by hand means. Adds a warning if a broker may have its message, or the receiver has
+     * accepted the request for later, since ending it takes back neither.
+     */
     private String endHint(PageContext context) {
         boolean mayBeQueued = isToBroker
                 ? row.lastOutcome() == LastOutcome.UNKNOWN

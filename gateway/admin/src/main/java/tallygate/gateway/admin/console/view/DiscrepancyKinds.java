@@ -4,7 +4,7 @@ import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.signature.LetterCase;
 
-/** Labels for the kinds of discrepancy. */
+/** The console's labels for the kinds of discrepancy, and for the button that resolves each kind. */
 public final class DiscrepancyKinds {
     private DiscrepancyKinds() {}
 
@@ -25,7 +25,10 @@ public final class DiscrepancyKinds {
         return words.equals(kind) ? kind : LetterCase.upper(words.substring(0, 1)) + words.substring(1);
     }
 
-    /** The key of the answer that closes it. With {@code .means} appended, it is the key of what that answer does. */
+    /**
+     * The message key of the button that resolves the discrepancy. Its label states what the operator asserts, such as
+     * "The shop has this payment". With {@code .means} appended, it is the key of the explanation beside it.
+     */
     public static String answer(DiscrepancyRow discrepancy) {
         return "answer."
                 + DiscrepancyKind.of(discrepancy.finding().kind())

@@ -16,10 +16,10 @@ import tallygate.gateway.alert.IncidentWording;
 import tallygate.gateway.alert.TrackedIncident;
 
 /**
- * An incident without an open alert, in the reader's words.
+ * What the console shows for an incident whose alerts have all closed, in the reader's language.
  *
  * @param anchor its id on the page
- * @param isQuietTime it may still reopen without a new message
+ * @param isQuietTime the incident has not ended for good: if an alert returns soon, it reopens without a new message
  * @param lines its cause and newest order, its time, and who was told
  */
 public record EndedIncident(
@@ -59,6 +59,10 @@ public record EndedIncident(
                         worst.lead().facts()));
     }
 
+    /**
+     * Names the alert channels that got the incident, grouped by minute. For a critical incident, it marks those that
+     * got only the earlier warning.
+     */
     static String whoWasTold(PageContext context, TrackedIncident incident) {
         boolean isCritical = incident.worst().severity() == Alert.Severity.CRITICAL;
         String channels = incident.sentAt().entrySet().stream()

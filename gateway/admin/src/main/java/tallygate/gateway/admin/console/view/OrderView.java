@@ -16,12 +16,13 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 
 /**
- * An order's page.
+ * What an order's page shows.
  *
  * @param order its id is empty on the page of a delivery that has no order
- * @param answered the accepted discrepancies about money that the ledger lacks
+ * @param rejected its payments and refunds whose webhook failed verification
+ * @param answered the discrepancies that an operator has resolved, about money that the ledger lacks
  * @param isCorrected the reader has just made a correction, which booking enters a moment later
- * @param askable the accounts that can be asked about it; empty once it has a payment and no discrepancy
+ * @param askable the provider accounts that can be queried about it; empty once it has a payment and no discrepancy
  */
 public record OrderView(
         PaymentListApi.Order order,
@@ -62,7 +63,10 @@ public record OrderView(
         return context.text(discrepancy.finding().sentence());
     }
 
-    /** By payment id, a task through which that payment can be moved to another order. */
+    /**
+     * The payments that the page offers to move to another order: by payment id, the task that the request must name.
+     * Voided events, and payments that have been moved away already, are left out.
+     */
     public Map<String, TaskId> movable() {
         Map<String, TaskId> tasks = new LinkedHashMap<>();
         for (DeliveryView event : events.reversed()) {

@@ -18,7 +18,13 @@ import tallygate.gateway.reconcile.books.Coverage;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.admin.TaskCounts;
 
-/** What the overview shows, as read at one moment. */
+/**
+ * What the console's start page shows, as read at one moment.
+ *
+ * @param rejections the payments and refunds whose webhook failed verification, and that were not stored since
+ * @param recent this node's latest delivery results
+ * @param noticedTokens the tokens of users whom the identity provider has lately demoted
+ */
 public record OverviewView(
         TaskCounts counts,
         OperationsStore.Waiting waiting,
@@ -32,7 +38,7 @@ public record OverviewView(
         RecentDeliveries recent,
         List<UrlStatus> publicUrls,
         List<AccessToken> noticedTokens) {
-    /** For how long a webhook shows that webhooks can arrive. */
+    /** Webhooks are reported as arriving for this long after the last one. */
     private static final Duration EVIDENCE = Duration.ofMinutes(10);
 
     private static final Duration LATE = Duration.ofMinutes(1);
@@ -78,7 +84,7 @@ public record OverviewView(
                         : new Verdict(books.tone(), books.title(), discrepancies, "/books"));
     }
 
-    /** While a route fails, this node's earlier successes say nothing. */
+    /** This node's recent share of failures. While a route is failing, a dash is shown instead of 0%. */
     public String failureRate() {
         return recent.failedPercent()
                 .filter(_ -> recent.failed() > 0 || routes.stream().noneMatch(LaneView::isFailing))

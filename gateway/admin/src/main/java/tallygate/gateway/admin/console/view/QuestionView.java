@@ -15,7 +15,13 @@ import tallygate.gateway.payment.HandQuestion.Side;
 import tallygate.gateway.payment.hand.HandFindings;
 import tallygate.gateway.task.TaskRow;
 
-/** Shows a hand booking next to the movement that it may be, and what each answer would deliver. */
+/**
+ * The page of a discrepancy that asks whether a hand booking and a movement are the same money. Example: an operator
+ * entered a refund of 7.00 by hand, and later a webhook reports a refund of 7.00 for that order.
+ *
+ * <p>The page shows both side by side, and what each answer would deliver. "Same money" resolves the discrepancy, and
+ * "Another movement" releases the held delivery.
+ */
 public final class QuestionView {
     private QuestionView() {}
 
@@ -55,6 +61,7 @@ public final class QuestionView {
         String resolve = "/discrepancies/" + discrepancy.id() + "/resolve";
         Field version = Field.preset("", "version", Integer.toString(discrepancy.version()));
         Field reason = Field.text(context.text("common.reason"), "reason");
+        // No delivery could be held, so the operator can only check the shop and resolve the discrepancy.
         boolean isTooLate = question.outcome() == HandQuestion.Outcome.NOTHING;
         if (context.may("reconcile")) {
             list.choice(

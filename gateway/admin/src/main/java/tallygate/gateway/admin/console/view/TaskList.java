@@ -39,7 +39,10 @@ public record TaskList(String headline, Filters filters, ConfigSummary config, F
     private static final List<String> ADVANCED =
             List.of("endpoint", "provider", "error", "eventType", "orderPrefix", "from", "to");
 
-    /** The filters that are set, by parameter name. */
+    /**
+     * The filters that are set, by parameter name. {@code q} is an exact id, and {@code attempted} a range
+     * {@code FROM/TO} of delivery attempts, to which the history charts link. The other times are those of arrival.
+     */
     public record Filters(Map<String, String> named) {
         /**
          * Reads query parameters or form fields. Times become instants, so that a shared URL means the same in every
