@@ -12,8 +12,8 @@ import tallygate.gateway.schema.Finding;
 import tallygate.gateway.schema.SchemaState;
 
 /**
- * Proves that a write on a writer's connection is committed when the call returns, by reading it from another
- * connection, and that a transaction stays on one server.
+ * Checks that no proxy before the database undermines a commit. {@link #run} proves that a write is committed when the
+ * call returns, by reading it from another connection. {@link #routing} proves that a transaction stays on one server.
  */
 public final class CommitProbe {
     /** A balancer may send the reader to a cluster node that applies the write slightly later. */

@@ -15,7 +15,11 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 import tallygate.signature.RawRequest;
 
-/** Large requests with several events. Each is stored once; the row of a task holds only its own event. */
+/**
+ * Stores a large webhook request with several events (a <em>batch</em>) once, in {@code batch_request}. The row of each
+ * task then holds only its own event, and {@link #restore} adds the request when the task is read. A small batch has no
+ * row here: each of its tasks keeps a copy of the request.
+ */
 public final class BatchRequests {
     private static final String INSERT = """
         INSERT INTO batch_request (batch_id, first_task_id, last_task_id, request, payload_key)

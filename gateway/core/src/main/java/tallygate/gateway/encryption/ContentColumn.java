@@ -13,11 +13,14 @@ import tallygate.gateway.jdbc.Row;
 import tallygate.gateway.runtime.StoreException;
 
 /**
- * A column that holds content, beside the {@code payload_key} of its table. It describes how to encrypt the rows that
- * are stored already. In its SQL, the table has the alias {@code t}.
+ * Describes a column that is encrypted if a key is configured, such as a task's payload. It reads the column, and
+ * encrypts rows that are stored already. The row's {@code payload_key} names the key, and is 0 for plain text. In the
+ * SQL, the table has the alias {@code t}.
  *
  * @param primaryKey the columns that identify a row
  * @param aad the associated data of a row, as its writers and readers compute it
+ * @param scan how to page through the table
+ * @param plain how to read a row that is still plain text
  */
 public record ContentColumn(
         String table, String column, List<String> primaryKey, Row.Mapper<byte[]> aad, Scan scan, Plain plain) {
@@ -79,7 +82,7 @@ public record ContentColumn(
         }
     }
 
-    /** Gives nothing, and raises no alert, if the row cannot be decrypted. For content that no work waits for. */
+    /** Returns no bytes, and raises no alert, if the row cannot be decrypted. For content that no work waits for. */
     public byte[] readOrEmpty(Row row, PayloadCipher cipher) throws SQLException {
         int key = row.getInt("payload_key");
         byte[] stored = row.bytes(column);

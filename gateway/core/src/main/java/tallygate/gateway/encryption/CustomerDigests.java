@@ -12,9 +12,10 @@ import tallygate.gateway.jdbc.Transactor;
 import tallygate.signature.Hmac;
 
 /**
- * Keyed hashes of customers' ids and e-mail addresses. The first round is keyed by a secret in the database. If
- * payloads are encrypted, a second round is keyed by a payload key, so that a copy of the database cannot confirm a
- * guessed address. Every node has both keys, and rotating {@code privacy.keys} changes neither.
+ * Keyed hashes of customers' ids and e-mail addresses, by which tasks are found for a customer. The first round of
+ * hashing is keyed by a secret in the database. If payloads are encrypted, a second round is keyed by a payload key, so
+ * that a copy of the database cannot confirm a guessed address. Every node has both keys, and rotating
+ * {@code privacy.keys} changes neither.
  */
 public final class CustomerDigests {
     private static final byte[] PURPOSE = "customer search".getBytes(StandardCharsets.US_ASCII);

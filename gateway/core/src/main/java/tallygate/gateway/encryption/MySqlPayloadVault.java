@@ -12,9 +12,9 @@ import tallygate.gateway.jdbc.Transactor;
 import tallygate.gateway.privacy.PayloadVault;
 
 /**
- * Encrypts what was stored without a key, one column after the other and tasks last. A row {@code encrypt-TABLE} of
- * {@code retention_mark} holds each table's position. While the row {@code reencrypt} exists, the pass also replaces
- * older keys.
+ * The background pass that encrypts what was stored before a key was configured, one column after the other and tasks
+ * last. A row {@code encrypt-TABLE} of {@code retention_mark} holds each table's position. While the row
+ * {@code reencrypt} exists, the pass also replaces older keys.
  */
 public final class MySqlPayloadVault implements PayloadVault {
     private static final String MARK = "encrypt-";
@@ -30,7 +30,10 @@ public final class MySqlPayloadVault implements PayloadVault {
             "INSERT INTO retention_mark (name) VALUES ('reencrypt') ON DUPLICATE KEY UPDATE last_id = 0";
     private static final String END_REPLACING = "DELETE FROM retention_mark WHERE name = 'reencrypt'";
 
-    /** Once a key exists, no node starts without it. One from before still writes plain text, and can read no other. */
+    /**
+     * Finds a running node that started before the first key existed; no later node starts without the key. Such a node
+     * still writes plain text and cannot decrypt, so the pass waits until it stops.
+     */
     private static final String NODE_WITHOUT_KEY = """
         SELECT 1 FROM node_run
          WHERE NOT is_stopped AND seen_at > UTC_TIMESTAMP(3) - INTERVAL 2 MINUTE
@@ -118,6 +121,7 @@ public final class MySqlPayloadVault implements PayloadVault {
                 && !session.prepare(NODE_WITHOUT_KEY).exists();
     }
 
+    /** Encrypts the next rows of the first unfinished column. Returns false once every column is finished. */
     private boolean step(JdbcSession session, int rows) throws SQLException {
         session.update(LOCK);
         Map<String, Long> positions = positions(session);

@@ -14,7 +14,11 @@ import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.text.ErrorText;
 
-/** Stores each {@link ShopReason} encrypted, if there is a key. It is erased and expires with its task's or saga's payload. */
+/**
+ * Keeps a receiver's own words out of a delivery's error, since they may name a customer and errors reach logs and
+ * alerts. If a key is configured, the words (a {@link ShopReason}) are stored encrypted in {@code shop_reason}, and the
+ * error keeps only their digest. They are erased and expire with their task's or saga's payload.
+ */
 public final class ShopReasons {
     private static final Logger log = LoggerFactory.getLogger(ShopReasons.class);
 

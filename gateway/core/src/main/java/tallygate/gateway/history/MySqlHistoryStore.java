@@ -16,7 +16,10 @@ import tallygate.gateway.jdbc.Params;
 import tallygate.gateway.jdbc.Row;
 import tallygate.gateway.jdbc.Transactor;
 
-/** Each bucket is a column, so that one statement adds the counts of all routes without reading them. */
+/**
+ * Stores the hourly counts of each endpoint and route for the console's charts. Each bucket of a {@link Histogram} is a
+ * column, so that one statement adds the counts of all routes without reading them.
+ */
 public final class MySqlHistoryStore implements HistoryStore {
     /** The ends of the column names, in the order of {@link Histogram#BOUNDS}. */
     private static final List<String> BUCKETS =
@@ -27,7 +30,10 @@ public final class MySqlHistoryStore implements HistoryStore {
     private static final List<String> DELAY_COLUMNS =
             BUCKETS.stream().map("delay_"::concat).toList();
 
-    /** Changes no row if the batch is not new. Assignments are made from left to right. */
+    /**
+     * Records a process's latest batch number. It changes no row for a batch that was added before, which is then
+     * skipped. Assignments are made from left to right.
+     */
     private static final String ADVANCE_WRITER = """
         INSERT INTO history_writer (writer, batch, written_at) VALUES (?, ?, UTC_TIMESTAMP(3))
             ON DUPLICATE KEY UPDATE written_at = IF(VALUES(batch) > batch, VALUES(written_at), written_at),

@@ -113,7 +113,7 @@ final class Connection {
         return writes == 0 && channel.isActive() && (phase == Phase.IDLE || phase == Phase.HEAD);
     }
 
-    /** Whether the request has spent half of its time waiting for the event loop. */
+    /** Whether the request has spent half of its time waiting for the event loop. It then gets 503 unhandled. */
     boolean isLate() {
         return loop.now() - phaseStartedAt > (deadline - phaseStartedAt) / 2;
     }
@@ -130,7 +130,7 @@ final class Connection {
         bodyBytes += count;
     }
 
-    /** Whether this request is the connection's last. */
+    /** Counts a request, and returns whether the connection must close after its response. */
     boolean isLastRequest() {
         requests++;
         ConnectionLimits limits = config().connections();
@@ -174,6 +174,7 @@ final class Connection {
         }
     }
 
+    /** Checks the deadlines. One that has passed is fired as an {@link Expired} event, on which the pipeline acts. */
     void tick(long now) {
         if (writes > 0 && now - writingSince >= config().deadlines().write().toNanos()) {
             expire(Expired.WRITE);
@@ -202,6 +203,7 @@ final class Connection {
         channel.pipeline().fireUserEventTriggered(what);
     }
 
+    /** The connection's index in its {@link LoopState}'s list. */
     int slot() {
         return slot;
     }

@@ -13,7 +13,11 @@ import org.slf4j.LoggerFactory;
 import tallygate.config.ProxyProtocol;
 import tallygate.gateway.http.proxy.Peer;
 
-/** Recognises a PROXY header in input that has been refused, and remembers senders that may be a load balancer. */
+/**
+ * Helps an operator whose load balancer is missing from {@code trusted-proxies}, so that its connections are refused.
+ * It looks for a PROXY protocol header in refused input, and logs which setting to change. It also remembers a few
+ * internal senders, which {@link #take} passes on for an alert.
+ */
 final class UntrustedProxies {
     private static final Logger log = LoggerFactory.getLogger(UntrustedProxies.class);
     private static final int REMEMBERED_MAX = 8;
@@ -30,7 +34,7 @@ final class UntrustedProxies {
                 || address.isLinkLocalAddress();
     }
 
-    /** @param refused its input from index 0, also what has been read */
+    /** @param refused the connection's input from index 0, including what has been read */
     void inspect(ByteBuf refused, Peer peer, ProxyProtocol protocol) {
         if (HAProxyMessageDecoder.detectProtocol(refused.slice(0, refused.writerIndex()))
                         .state()

@@ -79,7 +79,10 @@ public final class ConfirmedEventWriter {
         return await(waiting);
     }
 
-    /** Stores the follow-up of an inquiry and waits for the commit. An inquiry has only one, however often it asks. */
+    /**
+     * Stores a <em>follow-up</em>, a task that asks again later about an id which the provider did not know, and waits
+     * for the commit. An inquiry (the task that asked first) has only one, however often it calls this.
+     */
     public WriteResult storeFollowUp(Endpoint endpoint, Delivery inquiry) throws InterruptedException {
         PaymentEvent event = new EventBuilder(InquiryTasks.ID_PREFIX + inquiry.taskId() + ":follow-up")
                 .type(InquiryTasks.FOLLOW_UP_TYPE)

@@ -25,13 +25,14 @@ import tallygate.gateway.task.intake.RejectedStore;
 import tallygate.gateway.task.intake.Rejection;
 
 /**
- * Keeps the payments and refunds in sight whose webhook was rejected, until their money is stored by any way, an operator
- * dismisses them, or the request expires.
+ * Lists the payments and refunds whose webhook was rejected, as under a wrong key, so that an operator sees the money
+ * that may be missing. Each stays listed until it is stored in any way, an operator dismisses it, or the request
+ * expires.
  *
- * <p>Anyone can send a request that looks like a payment. One needs attention only if the present keys verify it, it came
- * from the network of the endpoint's valid webhooks, or the endpoint has had none. The others are found only by search.
- *
- * <p>Keeps what a rejected request states in its own row of {@code rejected_callback}.
+ * <p>{@link #readNew} parses each rejected request, and writes what it states (its <em>claim</em>) into its row of
+ * {@code rejected_callback}. Anyone can send a request that looks like a payment. So a claim is <em>likely</em>, and
+ * listed, only if the present keys verify it, it came from the network of the endpoint's valid webhooks, or the
+ * endpoint has had none. Any other claim is <em>doubtful</em>, and found only by a search for its order.
  */
 public final class RejectedPayments {
     public static final Duration INTERVAL = Duration.ofSeconds(15);
@@ -48,7 +49,7 @@ public final class RejectedPayments {
     private static final int PAGE = 200;
     private static final int LISTED_MAX = 1_000;
 
-    /** The values of {@code rejected_callback.claim}. */
+    /** The values of {@code rejected_callback.claim}. Ended means stored, dismissed, or without money. */
     private static final int UNREAD = 0;
 
     private static final int ENDED = 1;
@@ -83,7 +84,7 @@ public final class RejectedPayments {
         """;
     private static final String END = "UPDATE rejected_callback SET claim = " + ENDED + " WHERE id = ?";
 
-    /** A task expires, so that its payment is stored has to be remembered. */
+    /** Likely claims whose money is now stored. They are marked as ended, since the task that shows this expires. */
     private static final String STORED =
             "SELECT id FROM rejected_callback r WHERE claim = " + LIKELY + " AND " + IS_STORED + " LIMIT " + LISTED_MAX;
 
@@ -118,7 +119,7 @@ public final class RejectedPayments {
         return database.list("list rejected payments", RejectedPayments::missing, ALL_MISSING);
     }
 
-    /** Includes those that are probably forged. */
+    /** The missing movements of one order, including doubtful ones, which are probably forged. */
     public List<Missing> missingOf(String order) {
         return order.isEmpty()
                 ? List.of()
@@ -163,7 +164,7 @@ public final class RejectedPayments {
         });
     }
 
-    /** Call it when the keys may have changed. */
+    /** Has the doubtful claims judged again. Call it when the keys may have changed. */
     public void readDoubtfulAgain() {
         database.update("read rejected payments again", READ_AGAIN);
     }

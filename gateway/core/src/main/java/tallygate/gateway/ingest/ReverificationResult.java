@@ -6,7 +6,10 @@ import tallygate.signature.Reason;
 
 /** The result of verifying a rejected request again. */
 public sealed interface ReverificationResult {
-    /** Whether only its timestamp was refused. The stored arrival time stays wrong after the clock is corrected. */
+    /**
+     * Whether only the request's timestamp was refused. The operator is then advised to raise the endpoint's
+     * {@code tolerance}, because the stored arrival time stays wrong after the clock is corrected.
+     */
     default boolean needsTolerance() {
         return this instanceof Refused(Reason reason, String _)
                 && (reason == Reason.TIMESTAMP_EXPIRED || reason == Reason.TIMESTAMP_IN_FUTURE);

@@ -24,9 +24,10 @@ import tallygate.signature.HashAlgorithm;
 import tallygate.signature.RawRequest;
 
 /**
- * Turns each unsigned notification into an inquiry task on its provider's {@link InquiryTasks#route}. The task has its
- * own event id, {@code hint:<id>:<number>}; under the claimed id, a forgery would make the real event a duplicate. It
- * has no effect key or amount and never reaches a merchant's handler.
+ * Turns each unsigned notification (a hint) into an <em>inquiry</em>: a task on {@link InquiryTasks#route} that asks
+ * the provider's API what really happened. The task has its own event id, {@code hint:<id>:<number>}; under the claimed
+ * id, a forgery would make the real event a duplicate. It has no effect key or amount and never reaches a merchant's
+ * handler.
  *
  * <p>Notifications for one id share an inquiry if they arrive concurrently or within {@link InquiryTasks#WINDOW} of its
  * insert. No update is missed, provided the inquiry runs at least {@link InquiryTasks#WINDOW} after the row's

@@ -9,7 +9,10 @@ import tallygate.callback.handler.ShopBalance;
 import tallygate.config.DatabaseProbeConfig;
 import tallygate.config.HandlerDatabaseConfig;
 
-/** Asks the shop's database for the balance of an order. */
+/**
+ * Runs a route's configured SQL on the shop's database to get the amount that the shop has booked for an order, which
+ * the caller compares with the ledger. The query knows only orders, so {@link #ask} answers nothing about deliveries.
+ */
 public final class DatabaseBalanceProbe implements BalanceProbe {
     private final DatabaseProbeConfig config;
     private final ShopQuery<ShopBalance> query;

@@ -13,8 +13,9 @@ import tallygate.callback.Outcome;
 import tallygate.callback.Sentence;
 
 /**
- * One attempt on a thread of its own. Whichever comes first gives its outcome: the thread's end, or the timeout. Java
- * cannot stop a thread, so a call that has timed out loses its connection, and never commits.
+ * One attempt of a local handler (the user's Java code), on a thread of its own. Whichever comes first gives its
+ * outcome: the thread's end, or the timeout. Java cannot stop a thread, so a call that has timed out is
+ * <em>abandoned</em>: it loses its connection, and never commits.
  */
 final class HandlerCall {
     /** A driver cancels a statement over a new connection, which can hang. */
@@ -99,6 +100,7 @@ final class HandlerCall {
         }
     }
 
+    /** Sets what a timeout does to the connection. False if the call is abandoned already. */
     private synchronized boolean replaceAbort(Runnable abort) {
         abortConnection = abort;
         return !isAbandoned;

@@ -27,7 +27,11 @@ import tallygate.callback.receiver.ReceiverKeys;
 import tallygate.callback.receiver.TransactionGuard;
 import tallygate.config.LocalHandlerConfig;
 
-/** The user's object with its database: opens and closes it, and turns each call into an outcome. */
+/**
+ * Holds the user's {@link CallbackHandler} and its database: opens and closes them, and turns each call into an
+ * outcome. With a database, the handler's writes and the delivery's idempotency key commit in one transaction. The key
+ * goes into the table {@code applied_effect}, so that a repeated delivery is skipped.
+ */
 final class HandlerInstance {
     private static final Logger log = LoggerFactory.getLogger(HandlerInstance.class);
     private static final Outcome TOO_EARLY = Outcome.Park.early(Sentence.of("outcome.order-missing"), Duration.ZERO);
@@ -49,7 +53,10 @@ final class HandlerInstance {
     private volatile boolean hasNeighbours;
     private boolean isClosed;
 
-    /** @param formerName under which the handler seems to have its keys; it is then not opened */
+    /**
+     * @param formerName present if the route seems to have been renamed, so that its keys are stored under this other
+     *     name. The handler is then not opened, since it would book a repeated delivery again
+     */
     HandlerInstance(String route, LocalHandlerConfig config, Optional<String> formerName) {
         this.formerName = formerName;
         this.route = route;
@@ -60,7 +67,10 @@ final class HandlerInstance {
         config.settings().forEach((name, value) -> settings.put(name, value.reveal()));
     }
 
-    /** Whether other routes get the same keys, and may store them in this database. They must not wait for this one. */
+    /**
+     * Says whether other routes get the same idempotency keys, and may store them in this database. If so, the rows
+     * that all receivers of a key share are written last, so that those routes do not wait for this handler.
+     */
     void setHasNeighbours(boolean hasNeighbours) {
         this.hasNeighbours = hasNeighbours;
     }
@@ -114,6 +124,10 @@ final class HandlerInstance {
         }
     }
 
+    /**
+     * Stores the key, calls the handler, and commits both if the handler accepts the event. Otherwise it rolls back. If
+     * the key survives that rollback, the handler has committed by itself, and the task fails for a person to check.
+     */
     private Outcome transact(
             CallbackHandler opened,
             Envelope event,
@@ -170,8 +184,11 @@ final class HandlerInstance {
     }
 
     /**
+     * Stores the key in the transaction. Returns false if it was booked before.
+     *
      * @param sharesLast leaves the rows that all receivers share to {@link ReceiverKeys#finish}, which also finds a key
-     *     of 0.4.0. Such a key is likely only on a repeat, so only a repeat looks for it before the call.
+     *     that version 0.4.0 stored. Such a key is likely only on a repeat, so only a repeat looks for it before the
+     *     call.
      */
     private boolean claim(Connection connection, Envelope event, boolean sharesLast) throws SQLException {
         String key = event.idempotencyKey();

@@ -59,6 +59,7 @@ public final class LocalHandlers {
                     route.name(), written.className(), written.name().orElse(route.name())));
         }
         LocalHandler handler = retainOrOpen(route, written, formerName);
+        // A neighbour is a route of the same endpoint, which gets the same idempotency keys and may share the database.
         handler.setHasNeighbours(config.routes().values().stream()
                 .filter(other -> !other.name().equals(route.name()) && mayStoreKeys(other))
                 .anyMatch(other -> config.endpoints().stream()
@@ -96,8 +97,9 @@ public final class LocalHandlers {
     }
 
     /**
-     * The name of the keys that this class has stored, if the route's name would now take its place. Under the new name
-     * the handler has no keys, and would book a resent delivery again.
+     * Detects a renamed route. A handler without a {@code name} stores its idempotency keys under its route's name, so
+     * after a rename it would find none and book a resent delivery again. Returns the name under which this class has
+     * stored its keys, if that differs; the handler then refuses to open.
      */
     private Optional<String> formerName(
             RouteConfig route, LocalHandlerConfig written, Map<String, RouteConfig> routes) {

@@ -13,7 +13,15 @@ import tallygate.callback.handler.OutcomeProbe.Answer;
 import tallygate.callback.handler.ShopBalance;
 import tallygate.gateway.task.work.OrderQuery.Reply;
 
-/** Reads the rows of a query on the shop's database as a no, a clear yes or an unclear one, or as a balance. */
+/**
+ * Reads the rows of the operator's query on the shop's database, which asks whether an order is paid or for its
+ * balance.
+ *
+ * <p>No row, NULL, false or 0 is a no. True, 1 or a Unix time (as from a column {@code paid_at}) in every row is a
+ * clear yes. Any other yes is <em>unclear</em>: a 3 may be a status that does not mean paid, and rows may disagree. An
+ * unclear yes raises an alert about the query. It closes the report that the query's own no has opened, but unlike a
+ * clear yes no other report that the shop may lack the payment.
+ */
 final class ProbeResult {
     /** A yes with this many rows is unclear, because further rows are not read. */
     static final int ROWS_MAX = 1_000;

@@ -15,7 +15,11 @@ import tallygate.gateway.alert.AlertManager;
 import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.runtime.StoreException;
 
-/** Raises {@code node-down} for each host whose gateway has gone silent, or keeps stopping without a clean shutdown. */
+/**
+ * Raises {@code node-down} for each host whose gateway has gone silent, or keeps stopping without a clean shutdown.
+ * Each process (a <em>run</em>) reports to {@link RunStore} every 30 seconds. A host is reported if a run has been
+ * silent for two minutes and no node has replaced it, or after three crashes in six hours, the last within 30 minutes.
+ */
 public final class CrashMonitor implements AutoCloseable {
     public static final Duration INTERVAL = Duration.ofSeconds(30);
 
@@ -113,7 +117,10 @@ public final class CrashMonitor implements AutoCloseable {
                 && run.seenAgo().compareTo(atMost) < 0;
     }
 
-    /** Whether it is silent, and fewer nodes run than before. */
+    /**
+     * Whether the run is silent, and fewer nodes run now than when it was last seen. If it was already running five
+     * minutes before that, there must also be fewer than then, so that a rolling update's extra node does not count.
+     */
     static boolean isMissed(RunStore.Run run, List<RunStore.Run> runs) {
         if (!isSilent(run, SILENT, REMEMBERED)) {
             return false;

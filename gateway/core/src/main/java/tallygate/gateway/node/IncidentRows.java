@@ -22,7 +22,7 @@ import tallygate.gateway.jdbc.JdbcSession;
 import tallygate.gateway.jdbc.Params;
 import tallygate.signature.HashAlgorithm;
 
-/** Reads and writes the table {@code incident}. */
+/** Stores incidents, the groups of alerts that operators are notified of, as JSON in the table {@code incident}. */
 public final class IncidentRows {
     private static final Logger log = LoggerFactory.getLogger(IncidentRows.class);
     private static final Duration KEPT = Duration.ofDays(90);

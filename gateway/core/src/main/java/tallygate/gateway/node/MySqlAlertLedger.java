@@ -27,14 +27,19 @@ import tallygate.gateway.jdbc.Transactor;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.text.ErrorText;
 
-/** Stores cluster-wide alert state. The notifying node holds a 15 s lease on the database's clock. */
+/**
+ * Shares alerts between nodes, so that only one of them, the <em>sender</em>, notifies. The sender holds a 15 s lease
+ * in {@code alert_teller}, on the database's clock. In each {@link #exchange} a node rewrites its own rows of
+ * {@code alert_open} and reads those of all nodes. A row that has not been refreshed for 20 s is an <em>orphan</em>:
+ * its node has stopped without resolving the alert.
+ */
 public final class MySqlAlertLedger implements AlertLedger {
     private static final Logger log = LoggerFactory.getLogger(MySqlAlertLedger.class);
     private static final int SUBJECT_MAX = 255;
     private static final int SUMMARY_MAX = 1_000;
     private static final int FACT_MAX = 2_000;
 
-    /** A quiet sender renews its lease only once a minute. */
+    /** A sender with nothing to send renews its lease only once a minute, so other such nodes wait this long. */
     private static final int QUIET_GRACE_SECONDS = 75;
 
     /** A lease far in the future means that the clock has gone back. If its owner has stopped, nobody would notify. */

@@ -6,11 +6,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 import tallygate.gateway.jdbc.JdbcSession;
 
-/** SQL for {@code node}. Leases use the database's clock. */
+/**
+ * SQL for the table {@code node}, in which each process leases the node number that goes into its task ids. The
+ * {@code incarnation} grows with each new holder of a number, and {@code id_floor_millis} is a time beyond the ids that
+ * it may have made, from which the next holder starts. Leases use the database's clock.
+ */
 public final class NodeSql {
     /**
-     * The number that has been free the longest. A command takes none from a gateway, whose last heartbeat tells how
-     * long it was down.
+     * The number that has been free the longest. A CLI command takes no number that a gateway last had, because that
+     * row's last heartbeat tells how long the gateway was down.
      */
     static final String FREE = """
         SELECT node, incarnation, id_floor_millis
@@ -21,7 +25,10 @@ public final class NodeSql {
            FOR UPDATE
         """;
 
-    /** Held tasks are due in the far future. Among many of them it gives up and reports work. */
+    /**
+     * Whether any work is unfinished. Held tasks, which are due in the far future, do not count. With 100 pending tasks
+     * or more, the query reports work without looking further.
+     */
     static final String ACTIVITY = """
         SELECT (SELECT COUNT(*) = 100 OR COALESCE(MIN(next_retry_time) < UTC_TIMESTAMP(3) + INTERVAL 1 DAY, FALSE)
                   FROM (SELECT next_retry_time FROM async_task WHERE status = {task.pending} LIMIT 100) pending)

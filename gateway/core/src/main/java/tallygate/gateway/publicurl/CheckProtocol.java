@@ -21,8 +21,9 @@ import tallygate.signature.Hmac;
 import tallygate.signature.RawRequest;
 
 /**
- * The request and the response of a check, both authenticated with the cluster's key. The request carries a token. The
- * response has one MAC of the endpoint that got it, and one of the body as it arrived. Thread-safe.
+ * The request that the gateway sends to its own public URL to check that webhooks reach it, and the response. Both are
+ * authenticated with the cluster's key. The request carries a token. The response has one MAC of the endpoint that got
+ * it, and one of the body as it arrived, which reveal another site, a wrong endpoint or a changed body. Thread-safe.
  */
 public final class CheckProtocol {
     /** A check is a fifth of this, and nearly every webhook is larger, so that its headers need not be searched. */

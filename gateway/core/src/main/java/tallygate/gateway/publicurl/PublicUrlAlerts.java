@@ -15,7 +15,11 @@ import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.alert.Incidents;
 
-/** The alerts that follow from the stored checks. Every node derives them, so a restart changes nothing. */
+/**
+ * Derives two alerts from the gateway's stored checks of its own public URLs: a URL is unreachable, or its certificate
+ * expires soon. Every node derives them, so a restart changes nothing. A URL is <em>disarmed</em>, and raises no alert,
+ * if webhooks kept arriving while its checks failed: the gateway then just cannot reach itself.
+ */
 public final class PublicUrlAlerts {
     private static final String SUBJECT = "public-url";
 
@@ -48,7 +52,7 @@ public final class PublicUrlAlerts {
         return List.of(disarmed.isEmpty() ? alert : alert.withFact("not_verified", disarmed));
     }
 
-    /** Says why the alert ends, if its last URLs have just left it and not all have passed. */
+    /** If the alert has just ended, and a URL has left it by being disarmed, returns a last version that says so. */
     public static Optional<Alert> endWithoutPass(List<UrlStatus> before, List<UrlStatus> now) {
         List<PublicUrl> failing = before.stream()
                 .filter(UrlStatus::isUnreachable)

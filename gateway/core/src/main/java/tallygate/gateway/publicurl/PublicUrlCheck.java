@@ -23,8 +23,9 @@ import tallygate.callback.outbound.GuardedOutbound;
 import tallygate.callback.outbound.OutboundAnswer;
 
 /**
- * Sends the checks that are due, and stores their results. Every node runs it, and the first to claim a check sends it.
- * Only one thread may call {@link #run}.
+ * Checks that providers can reach the gateway, by sending a request to each endpoint's public URL when a check is due
+ * and storing the result. Every node runs it, and the first to claim a check sends it. Only one thread may call
+ * {@link #run}.
  */
 public final class PublicUrlCheck {
     public static final Duration INTERVAL = Duration.ofSeconds(15);

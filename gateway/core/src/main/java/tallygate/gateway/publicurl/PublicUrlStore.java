@@ -13,9 +13,9 @@ import tallygate.gateway.jdbc.TextColumns;
 import tallygate.gateway.jdbc.Transactor;
 
 /**
- * The status of each public URL, shared by all nodes.
- *
- * <p>The table {@code public_url}. Its column {@code checks} fences a check, as the epoch fences a lease.
+ * Stores in {@code public_url}, for all nodes, the results of the gateway's checks that its own public URLs reach it. A
+ * node claims a check by increasing the column {@code checks}, and its result is written only if that number is
+ * unchanged. {@link UrlStatus} explains the other columns.
  */
 public final class PublicUrlStore {
     private static final int ERROR_MAX = 500;

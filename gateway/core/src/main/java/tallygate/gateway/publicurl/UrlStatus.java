@@ -6,7 +6,11 @@ import java.util.Optional;
 import tallygate.callback.Sentence;
 
 /**
- * What the checks of a public URL have found. All times are the database's.
+ * What the gateway has found by calling one of its own public URLs. All times are the database's.
+ *
+ * <p>A URL that has passed before enters the alert {@code endpoint-unreachable} after three failures in a row, or when
+ * many recent checks fail. A webhook that arrives between two failed checks is a <em>contradiction</em>. Three of them
+ * over at least 30 minutes <em>disarm</em> the URL: it counts as never passed, and so raises no alert.
  *
  * @param readAt when this was read
  * @param checks how many were begun
@@ -81,7 +85,7 @@ public record UrlStatus(
         return passedAt.isPresent() && (failures > 0 || recent.isInAlert());
     }
 
-    /** A URL that has never passed may only be out of the gateway's own reach. */
+    /** Whether the URL belongs in the alert. One that has never passed may only be out of the gateway's own reach. */
     public boolean isUnreachable() {
         return passedAt.isPresent() && (failures >= FAILURES_TO_ALERT || recent.isInAlert());
     }
@@ -102,8 +106,8 @@ public record UrlStatus(
     }
 
     /**
-     * A webhook since the last failure starts the count again, but ends no alert: the repair may not hold. Only webhooks that keep
-     * arriving show that the gateway just cannot reach itself.
+     * What to store if this check fails. A webhook since the last failure starts the count again, but ends no alert:
+     * the repair may not hold. Only webhooks that keep arriving show that the gateway just cannot reach itself.
      */
     Failure nextFailure() {
         if (passedAt.isEmpty()

@@ -2,7 +2,14 @@ package tallygate.gateway.task;
 
 import java.util.OptionalLong;
 
-/** What booking has decided about a task, and the corrections that operators have recorded on it. */
+/**
+ * The view of a task's payment flags that says what booking has decided about it, and which corrections operators have
+ * recorded on it. The task's <em>effect</em> is the movement of money that its event reports. An effect is
+ * <em>withheld</em> if the event is delivered without it, because it could not be booked then.
+ *
+ * <p>The flag {@code WITHHELD} has two meanings. Without a final amount, the effect is withheld. With one, the task is
+ * delivered under the effect's idempotency key. The methods that return a {@link PaymentInfo} give a changed copy.
+ */
 public record BookingFacts(PaymentInfo info) {
     /** Whether a version without the ledger stored the task, and the ledger has not taken it over. */
     public boolean isFromEarlierVersion() {
@@ -28,7 +35,7 @@ public record BookingFacts(PaymentInfo info) {
         return info.has(PaymentFlag.BOOKED);
     }
 
-    /** Untracked events were booked with whatever amount they named. */
+    /** Whether the receiver can book the amount. An event from before payments were tracked counts with any amount. */
     public boolean isBooked(OptionalLong amountMinor) {
         return hasFinalAmount() || (!info.event().isTracked() && amountMinor.isPresent());
     }

@@ -3,7 +3,7 @@ package tallygate.gateway.task;
 import java.util.List;
 import tallygate.callback.PaymentFacts;
 
-/** What a task's event says, and how it arrived. It is the same on every route. */
+/** The view of a task's payment flags that says what its event is and how it arrived. It is the same on every route. */
 public record EventFacts(PaymentInfo info) {
     private static final List<PaymentFacts.Basis> BASES = List.of(PaymentFacts.Basis.values());
 
@@ -22,7 +22,7 @@ public record EventFacts(PaymentInfo info) {
         return info.has(PaymentFlag.RECONSTRUCTED);
     }
 
-    /** It may have moved money that it does not book. */
+    /** The event suggests that money has moved, but does not book it. The ledger reports it until an entry matches. */
     public boolean announcesMoney() {
         return info.has(PaymentFlag.ANNOUNCES);
     }
@@ -46,10 +46,12 @@ public record EventFacts(PaymentInfo info) {
                 : info.has(PaymentFlag.LIVE) ? PaymentFacts.Mode.LIVE : PaymentFacts.Mode.UNKNOWN;
     }
 
+    /** A test event on an endpoint that states no environment. Intake holds it if the account has had live events. */
     public boolean isHeldIfAccountIsLive() {
         return info.has(PaymentFlag.HOLD_IF_LIVE) && isTest();
     }
 
+    /** An event that looks live on a sandbox's endpoint. Intake marks it as a test unless the account has been live. */
     public boolean isTestUnlessAccountIsLive() {
         return info.has(PaymentFlag.HOLD_IF_LIVE) && !isTest();
     }
@@ -69,7 +71,7 @@ public record EventFacts(PaymentInfo info) {
         return info.has(PaymentFlag.SHARED_REQUEST);
     }
 
-    /** So is its content. */
+    /** Its content is the same for all events of its batch, and is stored once too. */
     public boolean sharesContent() {
         return info.has(PaymentFlag.SHARED_CONTENT);
     }

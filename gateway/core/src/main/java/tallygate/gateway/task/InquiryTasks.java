@@ -5,18 +5,19 @@ import tallygate.callback.Cause;
 import tallygate.callback.Sentence;
 
 /**
- * How the tasks that query a provider about a notification are stored. One that is refused waits until an operator
- * corrects the API credentials. The alert follows from its stored error, so neither a restart nor the success of
- * another inquiry ends it.
+ * The names and errors of <em>inquiries</em>: internal tasks that query a provider's API about an unsigned
+ * notification, or about a thin event, which only names its object. An inquiry that the provider refuses waits until an
+ * operator corrects the API credentials. The alert follows from its stored error, so neither a restart nor the success
+ * of another inquiry ends it.
  */
 public final class InquiryTasks {
     /**
-     * How the name of each of their routes begins. The route of exactly this name has the follow-ups, so that they
-     * neither hold a checkout nor stand in line before a provider's new notifications.
+     * The prefix of all inquiries' routes. The route of exactly this name has the {@linkplain #FOLLOW_UP_TYPE
+     * follow-ups}, so that they neither hold a checkout nor stand in line before a provider's new notifications.
      */
     public static final String ROUTE = "tallygate:confirm";
 
-    /** How their event id begins. For a thin event, that event's id follows. */
+    /** The prefix of an inquiry's event id. For a thin event, that event's id follows. */
     public static final String ID_PREFIX = "hint:";
 
     /** The event type of a task that asks again about an id which the provider did not know. */
@@ -42,6 +43,7 @@ public final class InquiryTasks {
         return task.has(Cause.QUERY_REFUSED) || task.has(Cause.QUERY_REFUSED_WITHOUT_MONEY);
     }
 
+    /** Whether the notification behind a failing inquiry may be about money, which makes its alert critical. */
     public static boolean mayMoveMoney(TaskRow refused) {
         return !refused.has(Cause.QUERY_REFUSED_WITHOUT_MONEY);
     }

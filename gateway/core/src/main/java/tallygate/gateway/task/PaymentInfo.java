@@ -31,12 +31,13 @@ public record PaymentInfo(
     /**
      * What only the ledger reads.
      *
-     * @param effect the effect that the event reports, as {@code kind:reference}, whichever task carries it
-     * @param orderRank see {@link PaymentFacts#orderRank}
+     * @param effect the movement that the event reports, as {@code kind:reference}, whichever task carries it
+     * @param orderRank which field gave the event's order number; a payment takes the order of lowest rank
      * @param sourceTask for a task that the ledger created, the task whose payload it delivers
      * @param sourceEvent that task's event id
-     * @param assignedOrder an operator's choice
+     * @param assignedOrder the order to which an operator has assigned the payment
      * @param reportedMinor the event's own amount, if booking has replaced it with that of an entry
+     * @param announcement what the event says about money that it does not book itself
      * @param isOpeningFact the event only restates a movement from before the account's opening
      * @param firstKey the digest of the idempotency key under which the task went out, once that key has changed
      */
@@ -131,9 +132,10 @@ public record PaymentInfo(
     /**
      * What a task has to do with a hand booking.
      *
-     * @param isAsked it was held until an operator says whether its movement is booked already
-     * @param order that of the hand booking which its movement has replaced
-     * @param isOrderInDoubt only a person has said that the receivers have it on that order
+     * @param isAsked the task was held until an operator says whether its movement is booked already
+     * @param order the order of the hand booking that the task's movement has replaced
+     * @param isOrderInDoubt only a person has said that the receivers have the money on that order, so a reversal is
+     *     left to an operator
      */
     public record ByHand(boolean isAsked, String order, boolean isOrderInDoubt) {
         public static final ByHand NONE = on("");
@@ -227,7 +229,7 @@ public record PaymentInfo(
                 .substring(0, 12);
     }
 
-    /** Empty for the first key under which the task went out. */
+    /** What to append to the task's message id once its idempotency key has changed; empty under its first key. */
     public String keySuffix(String effectKey) {
         return ledger.firstKey.isEmpty() || ledger.firstKey.equals(keyDigest(effectKey))
                 ? ""

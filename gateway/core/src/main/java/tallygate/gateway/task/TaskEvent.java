@@ -21,9 +21,10 @@ import java.util.stream.Stream;
 
 /**
  * The state machine of a task: all that can happen to one, and the {@link TaskState} that follows. In a state that an
- * event's row does not list, an action of an operator or of booking is refused, and any other event changes nothing.
+ * event's row does not list, an action of an operator or of booking is refused, and any other event changes nothing. A
+ * <em>suspect</em> is a task that may be forged, because it arrived under a key that was later revoked.
  *
- * <p>The statements are in the package {@code mysql.task}, and {@code TaskEventTest} runs each of them in every state.
+ * <p>The statements are in the package {@code task.store}, and {@code TaskEventTest} runs each of them in every state.
  */
 public enum TaskEvent {
     // A node's worker
@@ -58,7 +59,7 @@ public enum TaskEvent {
 
     /** The task is booked, and becomes due now or when the wait for its order ends. */
     SCHEDULE(Cause.BOOKING, move(List.of(PENDING, HELD), PENDING)),
-    /** The same, and the booking node leases it at once. */
+    /** The task is booked, and the booking node leases it at once. */
     HAND_OVER(Cause.BOOKING, move(PENDING, PROCESSING)),
     /** Another task carries its entry. */
     SUPPRESS(Cause.BOOKING, move(List.of(PENDING, HELD), SUPPRESSED)),

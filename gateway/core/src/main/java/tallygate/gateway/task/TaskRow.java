@@ -14,6 +14,7 @@ import tallygate.callback.Sentence;
  * @param mayBeApplied an attempt has succeeded, is running, or is not known to have been refused
  * @param nextRetryTime due time, or the end of the lease while processing, or when it ended
  * @param leaseOwner incarnation of the node that has it, 0 for none
+ * @param suspicion whether the task is a <em>suspect</em>: it arrived under a revoked key, and may be forged
  * @param carrierStatus for a sibling that is not delivered itself, the status of the task that carries its effect
  */
 public record TaskRow(
@@ -86,7 +87,11 @@ public record TaskRow(
         return state == TaskState.HELD;
     }
 
-    /** Whether the hold only protects the receiver, so that resolving the task means "booked by hand". */
+    /**
+     * Whether the event is real, and is held only to protect the receiver. Resolving such a task means "booked by
+     * hand", so its money enters the ledger, unless its release needs approval. Resolving any other held task rejects
+     * its event.
+     */
     public boolean isHeldThoughGenuine() {
         return suspicion != Suspicion.SUSPECT
                 && holdReason()

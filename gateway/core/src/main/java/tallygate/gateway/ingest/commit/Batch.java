@@ -4,7 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import tallygate.gateway.task.NewTask;
 
-/** Rows that are committed together, sorted by key, with their retry state. */
+/**
+ * The rows that {@link GroupCommitter} inserts in one transaction, sorted by key, with their retry state. A batch is
+ * <em>in doubt</em> once an attempt may have committed unnoticed. If the database refuses a batch, it is halved until
+ * one row is left. That row is <em>quarantined</em>: stored in a reduced form as a failed task.
+ */
 final class Batch {
     private final List<BatchRow> rows;
     /** The node incarnation that leases the rows. */

@@ -6,12 +6,13 @@ import java.util.Optional;
 import tallygate.gateway.runtime.TimeLeft;
 
 /**
- * The commit threads of a node, sharded by event id so that duplicates usually meet in one queue. On a distant database
- * a small commit mostly waits, so spare threads then share the load. Large commits mostly work, and splitting them
- * would only cost CPU time.
+ * The commit threads of a node, sharded by event id so that duplicates usually meet in one queue. The configured,
+ * <em>regular</em> threads are always used. The <em>spare</em> ones join in only while the database is distant (its
+ * fastest commit takes 3 ms or more) and little is queued, because a small commit then mostly waits for the network. A
+ * large commit mostly uses CPU time, and splitting it would only cost more.
  */
 public final class CommitThreads {
-    /** With the spare ones. */
+    /** The least number of threads, including the spare ones. */
     public static final int COUNT_MIN = 3;
 
     private static final long DISTANT_NANOS = Duration.ofMillis(3).toNanos();

@@ -16,8 +16,9 @@ import tallygate.gateway.task.intake.Insertion;
 import tallygate.gateway.task.intake.IntakeStore;
 
 /**
- * Remembers the last task that this node stored for each account in each second. A replica that takes over lacks the latest commits, so
- * these show whether it has lost any. Thread-safe.
+ * Lets the gateway notice that a database failover has lost acknowledged webhooks. It remembers the last task that this
+ * node stored for each account in each second. A replica that takes over lacks the latest commits, so these samples
+ * suffice: {@code LostWebhookAlerts} looks them up, and raises an alert if one is gone. Thread-safe.
  */
 public final class CommittedTasks {
     /** New tasks must not displace the lost ones before the failover is noticed. */

@@ -3,7 +3,11 @@ package tallygate.gateway.ingest.endpoint;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
-/** How strongly a rejected request suggests that the provider sent it, the weakest first. */
+/**
+ * How strongly a rejected request suggests that the provider sent it, the weakest first. {@link RejectionMonitor} uses
+ * it to tell a broken endpoint from forgeries: a few {@link #SIGNED} rejections can raise a warning, and a
+ * {@link #PROVEN} one makes that alert critical.
+ */
 enum Evidence {
     /** Unsigned, malformed, from a sender that is not admitted, or an operator's test. */
     NONE,
@@ -29,6 +33,7 @@ enum Evidence {
         };
     }
 
+    /** Also weighs the sender: a request that has passed an IP allow list or a client certificate is proven. */
     static Evidence of(Endpoint endpoint, RawRequest request, Reason reason) {
         if (request.remoteAddress().isEmpty() || reason == Reason.CONFIG) {
             return NONE;

@@ -20,8 +20,10 @@ import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
 /**
- * Finds the rejected requests of one endpoint that the provider has provably sent, and stores their events for
- * counting. The ingest path only queues a request, and of a flood only a sample is examined.
+ * Finds the rejected requests of one endpoint that the provider has provably sent, such as one with a valid signature
+ * and an expired timestamp. Their events go to {@link MissedWebhookStore}, where they count towards the alert
+ * {@code webhooks-rejected}; they do not become tasks. The ingest path only queues a request, and a background job
+ * calls {@link #examine}. Of a flood, only what fits the queue is examined.
  */
 final class GenuineRejections {
     private static final Logger log = LoggerFactory.getLogger(GenuineRejections.class);

@@ -17,7 +17,10 @@ import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.alert.Incidents;
 import tallygate.gateway.task.intake.WebhookHistory;
 
-/** Raises {@code no-traffic} for the accounts that {@link StoppedTraffic} finds. The next webhook ends it. */
+/**
+ * Raises {@code no-traffic} for each provider account whose usually steady webhooks have stopped, as judged by
+ * {@link StoppedTraffic}. The account's next webhook ends the alert.
+ */
 public final class NoTrafficAlerts {
     /** The silence before a start may be the gateway's own downtime, so the providers get this long to send something. */
     private static final Duration AFTER_START = Duration.ofMinutes(2);
@@ -36,7 +39,8 @@ public final class NoTrafficAlerts {
     /**
      * Returns the alerts that are open now.
      *
-     * @param isExplained whether another alert says why an endpoint gets nothing
+     * @param open the {@code no-traffic} alerts that were open until now
+     * @param isExplained whether another alert says why an endpoint gets nothing; its account then gets no new alert
      */
     public List<Alert> update(
             Collection<Alert> open, GatewayConfig config, Predicate<String> isExplained, Instant now) {

@@ -21,11 +21,13 @@ import tallygate.signature.Reason;
 
 /**
  * Alerts when an endpoint rejects everything, as with a key rotated on one side only, a proxy that rewrites bodies, or
- * clock skew. Each valid callback resets the count, so forgeries amid real traffic raise no alert.
+ * clock skew. Each valid callback ends the <em>streak</em> of rejections, so forgeries amid real traffic raise no
+ * alert.
  *
- * <p>With an explicit count, each node decides alone and the alert is critical. Otherwise {@link #review} decides with
- * what all nodes have stored, and the alert is critical only on evidence that a stranger cannot make. No other method
- * blocks.
+ * <p>If the operator has configured a count of rejections, each node decides alone and the alert is critical. Otherwise
+ * {@link #review} decides with what all nodes have stored: three signed rejections, or many of any kind, raise a
+ * warning once the streak has lasted long enough. The alert is critical only on evidence that a stranger cannot make: a
+ * {@linkplain Evidence#PROVEN proven} rejection, or steady traffic that has stopped. Only {@link #review} blocks.
  */
 public final class RejectionMonitor {
     private static final int SIGNED_MIN = 3;
@@ -206,6 +208,7 @@ public final class RejectionMonitor {
         if (startedAt == null) {
             startedAt = now;
         }
+        // If a streak has ended since the last review, stored rejections count only from now on.
         long endedNow = ended;
         if (endedNow != endedAtReview) {
             endedAtReview = endedNow;
@@ -223,6 +226,7 @@ public final class RejectionMonitor {
         if (limits.isExplicit() || (raised == null && (seen == null || !isSuspicious(seen, now)))) {
             return;
         }
+        // A webhook that any node accepted after the streak began ends it. Without one, the streak is judged.
         Instant since = Collections.min(List.of(seen == null ? startedAt : seen.first(), setBackTo));
         Instant countFrom = Collections.max(List.of(storedCountFrom, now.minus(STORED_AGE_MAX)));
         boolean needsStored = seen != null && seen.signed() > 0 && !isCritical(raised);
@@ -260,7 +264,11 @@ public final class RejectionMonitor {
         }
     }
 
-    /** @param stored when the signed rejections of all nodes arrived */
+    /**
+     * Raises the alert if the streak is long enough, or makes it critical.
+     *
+     * @param stored when the signed rejections of all nodes arrived
+     */
     private void judge(Streak seen, List<Instant> stored, WebhookHistory history, Instant now) {
         Instant first = stored.stream().reduce(seen.first(), BinaryOperator.minBy(Instant::compareTo));
         Duration over = Duration.between(first, now);

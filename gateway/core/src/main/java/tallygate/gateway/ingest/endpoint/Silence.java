@@ -9,12 +9,16 @@ import tallygate.config.GatewayConfig;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.task.intake.WebhookHistory;
 
-/** For alerts that the next webhook ends. They name the last one, so that any node can tell when another has come. */
+/**
+ * Helps with alerts that say an account's webhooks have stopped, such as {@code no-traffic}. Such an alert carries the
+ * time of the last webhook as a fact, so that any node can end it once a later webhook has come.
+ */
 public final class Silence {
     private static final String LAST_WEBHOOK = "last_webhook";
 
     private Silence() {}
 
+    /** Returns the alert with the time of the last webhook added, if there was one. */
     public static Alert since(Optional<Instant> lastWebhook, Alert alert) {
         return lastWebhook
                 .map(at -> alert.withFact(
@@ -22,6 +26,7 @@ public final class Silence {
                 .orElse(alert);
     }
 
+    /** Whether one of the endpoints has had a webhook after the second that the alert names. */
     public static boolean hasEnded(Alert alert, WebhookHistory history, List<String> endpoints) {
         Instant named = Optional.ofNullable(alert.facts().get(LAST_WEBHOOK))
                 .map(Instant::parse)
@@ -45,7 +50,10 @@ public final class Silence {
                 .findFirst();
     }
 
-    /** A provider's list does not say to which of them an event was sent. Empty if the endpoint has been removed. */
+    /**
+     * All endpoints of the named endpoint's account, since a provider's event list does not say to which one an event
+     * was sent. Empty if the endpoint has been removed.
+     */
     public static List<String> endpointsOfSameAccount(GatewayConfig config, String name) {
         return config.endpoints().stream()
                 .filter(endpoint -> endpoint.name().equals(name))

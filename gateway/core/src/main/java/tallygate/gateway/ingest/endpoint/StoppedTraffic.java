@@ -12,8 +12,9 @@ import tallygate.gateway.task.intake.WebhookHistory;
 import tallygate.gateway.task.intake.WebhookHistory.Arrivals;
 
 /**
- * Finds accounts whose steady traffic has stopped: the time since their last webhook had over twenty payments both yesterday and a week
- * ago. Each run reads only the time since the last one. Not thread-safe.
+ * Finds accounts whose steady traffic has stopped. Example: the last webhook came at 10:00, and it is now 10:30. The
+ * account counts as stopped if 10:00 to 10:30 had over twenty payments both yesterday and a week ago. Each run reads
+ * only the time since the last run. Not thread-safe.
  */
 final class StoppedTraffic {
     public static final Duration INTERVAL = Duration.ofMinutes(1);
@@ -51,7 +52,7 @@ final class StoppedTraffic {
         this.history = history;
     }
 
-    /** Returns those accounts, each with the time of its last webhook. */
+    /** Returns the stopped accounts, each with the time of its last webhook. */
     public Map<String, Instant> find(Map<String, List<String>> endpointsByAccount, Instant now) {
         Instant oldest = now.minus(WATCHED);
         Map<String, Arrivals> latest =

@@ -25,8 +25,10 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.intake.Insertion;
 
 /**
- * Classifies a batch in which not every row was inserted. Same id and key: new. Same id, different key: an id
- * collision, so the row gets a new id. Existing key: a duplicate or conflict.
+ * Finds out what became of each row when an insert has added fewer rows than it was given. It compares the task id and
+ * the <em>key</em> (account and event id) with what is stored. Same id and key: the row is new. Same id, different key:
+ * an id collision, so the row gets a new id. Key stored under another id: a duplicate if the content is equal, and
+ * otherwise a conflict, which is recorded for an operator.
  */
 final class InsertConflictResolver {
     private static final Logger log = LoggerFactory.getLogger(InsertConflictResolver.class);
@@ -71,7 +73,10 @@ final class InsertConflictResolver {
         return stored != null && stored.key().equals(StoredRow.Key.of(row.task())) && stored.hasContentOf(row.task());
     }
 
-    /** The provider's webhook outranks a recovered copy, and is then stored under an id of its own. */
+    /**
+     * Handles a row whose key is stored already. If the stored task is a recovered copy that gives the route less than
+     * this webhook would, the webhook is inserted too, under a derived event id.
+     */
     private Insertion besideStored(InsertRow row, StoredRow stored) throws SQLException {
         NewTask task = row.task();
         boolean outranks = stored.isCopy()

@@ -19,7 +19,11 @@ import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.RecoveredRequests;
 
-/** Adjusts the few tasks whose insert depends on what is already stored. An ordinary event costs no statement here. */
+/**
+ * Adjusts the few tasks whose insert depends on what is already stored: on whether the account is live, on its opening,
+ * on rows under its former names or from earlier versions, or on a request that several events share. An ordinary event
+ * costs no statement here.
+ */
 final class InsertPreparation {
     private static final String SAME_EVENT = """
         SELECT 1 FROM async_task WHERE source = ? AND event_id = ? AND content_digest = ? AND payment_flags & {flag.tracked} = 0
@@ -61,6 +65,11 @@ final class InsertPreparation {
         return prepared;
     }
 
+    /**
+     * Keeps test and live money apart where the configuration cannot. A sandbox's event that looks live counts as a
+     * test unless the account has been live. A test event is held if its endpoint states no environment and the account
+     * is live.
+     */
     private NewTask applyEnvironment(NewTask task) {
         String account = task.payment().account(task.source());
         if (task.payment().event().isTestUnlessAccountIsLive()) {
@@ -75,6 +84,10 @@ final class InsertPreparation {
                 : task;
     }
 
+    /**
+     * Records the account's first live webhook, which fixes its opening. An event that only repeats a movement from
+     * before the opening is marked as an <em>opening fact</em>, so that its money is not booked.
+     */
     private NewTask applyOpening(NewTask task) {
         String account = task.payment().account(task.source());
         boolean isTest = task.payment().event().isTest();
@@ -101,7 +114,10 @@ final class InsertPreparation {
                 && !task.event().hold().equals(VerificationResult.Genuine.PROBE);
     }
 
-    /** Makes an event collide with the row that an earlier version stored for it under another id or effect key. */
+    /**
+     * Makes an event collide with the row that an earlier version stored for it under another id or effect key, so that
+     * it is not delivered twice. Such a row is <em>untracked</em>: it lacks the flag {@code TRACKED}.
+     */
     private NewTask matchUntracked(NewTask task) {
         PaymentEvent event = task.event();
         PaymentFacts facts = event.facts();

@@ -55,6 +55,11 @@ public record InsertRow(
 
     private static final int KEY_PADDING_MAX = 256;
 
+    /**
+     * Chooses the initial state. A held task waits for an operator, and an event of a payment waits in the booking
+     * lane. An event that its route ignores is stored as ended, with the status {@code COMPENSATED}. Any other task is
+     * leased or pending, as the caller asked.
+     */
     public static InsertRow of(NewTask given, int lane, long owner, Duration lease) {
         boolean isIgnored = given.payment().route().isIgnored();
         if (given.start() instanceof NewTask.Start.Held held) {
@@ -191,7 +196,9 @@ public record InsertRow(
                 .add(lane == LaneIds.BOOKING ? padding() : 0);
     }
 
-    /** At least the bytes that booking usually adds: the effect key or the carrier's id, and the order. */
+    /**
+     * The spaces that reserve room in the row for what booking usually adds: an effect key or carrier, and an order.
+     */
     private int padding() {
         int key = task.source().length() + task.payment().ledger().effect().length() + Long.BYTES;
         return Math.min(key, KEY_PADDING_MAX) + (task.event().bizId().isEmpty() ? ORDER_PADDING : 0);

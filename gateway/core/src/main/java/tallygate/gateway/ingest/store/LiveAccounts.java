@@ -13,14 +13,15 @@ import tallygate.gateway.jdbc.Transactor;
 import tallygate.gateway.task.routing.Sandboxes;
 
 /**
- * Which accounts have received live events. Cached: a live account costs one statement per process, a test account one
- * a second.
+ * Knows which provider accounts have received live events. Intake asks it in order to hold a test event on a live
+ * account, and to decide whether an event that may be from a sandbox is a test. Cached: a live account costs one
+ * statement per process, a test account one a second.
  */
 public final class LiveAccounts {
     private static final String MARK =
             "INSERT INTO live_account (source) VALUES (?) ON DUPLICATE KEY UPDATE source = source";
     private static final String FIND = "SELECT 1 FROM live_account WHERE source = ?";
-    /** Sampled, so that a webhook does not wait for it. */
+    /** Finds a stored movement that is no test. It reads only a sample, so that a webhook does not wait long. */
     private static final String LIVE_TASK = """
         SELECT 1 FROM (SELECT payment_flags FROM async_task WHERE effect_key > CONCAT(?, ':') AND effect_key < CONCAT(?, ';') LIMIT 1000) sampled
          WHERE payment_flags & {flag.test} = 0 LIMIT 1
@@ -46,7 +47,7 @@ public final class LiveAccounts {
         }
     }
 
-    /** For a live webhook, as opposed to a recovered event. */
+    /** Records that the provider now sends its webhooks here. Call it for a live webhook, not a recovered event. */
     void markSwitched(MySqlOpenings openings, String account) {
         if (!switched.contains(account)) {
             openings.recordSwitch(account);
@@ -66,7 +67,7 @@ public final class LiveAccounts {
         return live.contains(account);
     }
 
-    /** Applies the rule of {@link Sandboxes} to an event. */
+    /** True if an event that looks live, on an endpoint set to test, counts as a test: the account was never live. */
     boolean assumeTest(Transactor database, String account, List<String> formerNames) {
         long now = nanos.getAsLong();
         Long last = sampledAt.get(account);

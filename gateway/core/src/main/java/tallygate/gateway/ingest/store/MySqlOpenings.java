@@ -17,8 +17,13 @@ import tallygate.gateway.task.routing.EventRouting;
 import tallygate.gateway.task.routing.Opening;
 
 /**
- * Stores each account's first start, its switch and its opening. The stored opening begins at the first start, and
- * moves towards the switch whenever it is used. So it stays behind while the configuration states another.
+ * Stores three times for each account: its <em>first start</em>, when the gateway first had it configured; its
+ * <em>switch</em>, when the provider began to send its webhooks here; and its opening ({@code configured_at}).
+ *
+ * <p>The stored opening begins at the first start. Each time it is used, it moves forward to the switch, or to the
+ * present if there has been none. Example: after a first start on 1 May it is 3 May when used on 3 May, and stays at 4
+ * May once the first live webhook has come that day. While the configuration states an opening, the stored one is not
+ * used and so does not move. An account with former names has a row for each, and the earliest time counts.
  */
 public final class MySqlOpenings implements AccountOpenings {
     private static final String REGISTER = """
@@ -136,7 +141,9 @@ public final class MySqlOpenings implements AccountOpenings {
         return opening(names, latest(target, earliest(names, Stored::opening)), ordersKeepUrl);
     }
 
-    /** As far as the opening has moved, whether or not the configuration states another. */
+    /**
+     * The stored opening as far as it has moved, without moving it, whether or not the configuration states another.
+     */
     public Opening stored(String account, List<String> formerNames, boolean ordersKeepUrl) {
         List<Stored> names = names(account, formerNames);
         return opening(names, earliest(names, Stored::opening), ordersKeepUrl);

@@ -15,9 +15,10 @@ import tallygate.gateway.task.WaitReason;
 import tallygate.gateway.task.intake.Insertion;
 
 /**
- * The columns of a stored task needed to classify an insert.
+ * The columns of a stored task that tell whether an incoming event is new, a duplicate or a conflict.
  *
- * @param isCopy the event was recovered, and did not come as a webhook
+ * @param effectOf the carrier of its effect, if that is another task
+ * @param isCopy the event was recovered, as from a statement or a query, and did not come as a webhook
  */
 record StoredRow(
         TaskId id,
@@ -71,8 +72,9 @@ record StoredRow(
     }
 
     /**
-     * Whether this copy does not bring the route what the webhook would. One that an operator has resolved was booked
-     * by hand.
+     * Whether this recovered copy gives the route less than the webhook would. If so, the webhook is stored as a task
+     * of its own instead of counting as a duplicate. Example: a copy built from a statement has no request that a route
+     * with {@code format: original} could forward. A copy that an operator has resolved was booked by hand.
      */
     boolean fallsShortOf(NewTask webhook) {
         if (payment.route().isIgnored()) {
@@ -103,7 +105,10 @@ record StoredRow(
                 .orElseGet(() -> new Insertion.Earlier(id));
     }
 
-    /** A row without a digest was inserted by a shop: there is nothing to compare. Nor is there for a fetched event. */
+    /**
+     * False means a conflict. A row that a shop inserted has no digest, and an event that was fetched from the
+     * provider's API cannot be compared with a webhook, so both count as equal.
+     */
     boolean hasContentOf(NewTask task) {
         return digest.length == 0
                 || ThinEvents.isOfFetchedEvent(digest)

@@ -19,9 +19,11 @@ import tallygate.gateway.task.EffectKeys;
 import tallygate.signature.Reason;
 
 /**
- * The {@link MissedWebhook}s that all nodes have seen in the last week. Events with the same effect are one.
+ * Records the events whose webhook was genuine but rejected, or never came so that the event had to be recovered from
+ * the provider. The alerts {@code webhooks-rejected} and {@code gap-found} count them. All nodes share the table
+ * {@code missed_webhook}, which keeps one row per event for a week; events with the same effect are one.
  *
- * <p>Keeps one row of {@code missed_webhook} for each event.
+ * <p>An <em>outage</em> is a time in which the account got no webhook at all, as opposed to losing only some.
  */
 public final class MissedWebhookStore {
     public static final int LATEST_MAX = 5_000;
@@ -100,7 +102,7 @@ public final class MissedWebhookStore {
     }
 
     /**
-     * Adds those that are not stored as tasks.
+     * Adds the rejected events that are not stored as tasks.
      *
      * @param formerAccounts under which a task may be stored too
      */
@@ -135,7 +137,7 @@ public final class MissedWebhookStore {
         return false;
     }
 
-    /** @param outageEnd those that happened before it belong to an outage */
+    /** @param outageEnd the events that happened before this time belong to an outage */
     public void addRecovered(String account, String endpoint, List<MissedWebhook> events, Instant outageEnd) {
         Stream<MissedWebhook> newest = events.stream()
                 .sorted(Comparator.comparing(MissedWebhook::occurredAt).reversed())
@@ -214,7 +216,7 @@ public final class MissedWebhookStore {
         return Set.copyOf(transactor.list("find missed webhooks", row -> row.text("source"), ACCOUNTS, within));
     }
 
-    /** The events that were last seen first, without rejected ones whose webhook has been stored since. */
+    /** The account's events, most recently seen first, without rejected ones whose webhook has been stored since. */
     public List<Counted> latest(String account) {
         return transactor.list("list missed webhooks", MissedWebhookStore::read, LATEST, IdColumns.column(account));
     }

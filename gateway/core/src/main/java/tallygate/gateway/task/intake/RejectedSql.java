@@ -5,7 +5,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tallygate.signature.Reason;
 
-/** Statements on {@code rejected_callback} and {@code rejected_tally}. */
+/**
+ * Statements on {@code rejected_callback}, which stores rejected requests, and on {@code rejected_tally}, which
+ * enforces the daily quotas. A tally counts per endpoint, reason and address how many requests were stored
+ * ({@code kept}) and how many were not ({@code capped}). A {@code result} that starts with "genuine" marks a request
+ * that a later verification has accepted.
+ */
 public final class RejectedSql {
     /** Address {@code *} is all addresses together. */
     static final String ALL_ADDRESSES = "*";

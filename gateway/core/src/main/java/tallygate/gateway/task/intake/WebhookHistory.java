@@ -17,10 +17,11 @@ import tallygate.gateway.task.routing.EventRouting;
 import tallygate.signature.Reason;
 
 /**
- * What all nodes have accepted and rejected. Tests and recovered events do not count as webhooks. Each call reads a
- * bounded number of the latest rows, so ask for long periods only while something is wrong.
+ * Tells the monitors of endpoints when any node last accepted or rejected a webhook. The console's test webhooks and
+ * recovered events do not count. Each call reads a bounded number of the latest rows, so ask for long periods only
+ * while something is wrong.
  *
- * <p>Finds webhooks by a range of task ids, which are ordered by time. No index leads to an endpoint's tasks.
+ * <p>No index leads to an endpoint's tasks, so the queries read a range of task ids, which are ordered by time.
  */
 public final class WebhookHistory {
     /** Stands for every endpoint. */
@@ -41,7 +42,9 @@ public final class WebhookHistory {
          ORDER BY arrived_at DESC LIMIT 1
         """.formatted(TASKS);
 
-    /** Only the first event of a payment has its key. That of an additional route has the route's name in it. */
+    /**
+     * Counts each payment once, by its effect key without the scope, which on an additional route has the route's name.
+     */
     private static final String ARRIVALS = """
         SELECT endpoint, MAX(created_at) AS last_at,
                COUNT(DISTINCT IF(payment_flags & {flag.test} = 0 AND (effect_key LIKE '%%:paid:%%' OR effect_key LIKE '%%:captured:%%'),

@@ -24,9 +24,11 @@ import tallygate.gateway.task.PaymentInfo;
  * @param main the route that gets a task for every event, selected or not, and that reconciliation looks at
  * @param additional routes that get a task for the events they select
  * @param statesEnvironment whether the endpoint's {@code environment} is set and so decides about test events
+ * @param formerAccounts earlier names of the account, whose events count as its own
  * @param opened the account's opening, if the configuration states it
  * @param ordersKeepUrl an order may keep the notify URL that it was created with, so that a switch takes effect slowly
  * @param isSandbox only {@code environment: test} can tell that the endpoint's events are tests; see {@link Sandboxes}
+ * @param feedsSagas whether sagas get the endpoint's payments
  */
 public record EventRouting(
         Subscription main,
@@ -150,7 +152,11 @@ public record EventRouting(
                         route.events().hasTypePatterns() && route.events().selects(event));
     }
 
-    /** The tasks for an event, that of the main route first. */
+    /**
+     * The tasks for an event, that of the main route first. If the main route does not select the event, its task is
+     * marked as ignored, or held if that cannot be decided. No route selects an <em>opening fact</em>, which is history
+     * from before the account's opening.
+     */
     public List<Routed> route(String account, PaymentEvent received, Origin origin) {
         PaymentEvent event = received.facts().inheritsOrder() ? received.withIds(received.eventId(), "") : received;
         boolean isNews = !OpeningFacts.isOpeningFact(event.eventId());
@@ -164,7 +170,8 @@ public record EventRouting(
                 && main.events().hasTypePatterns();
         Sentence hold = undecided ? Sentence.of("outcome.lacks-type").causedBy(Cause.COPY_LACKS_TYPE) : Sentence.EMPTY;
         boolean ignored = !selected && !undecided;
-        // A stated opening decides about a restatement here. The stored one does so when the task is inserted.
+        // Whether an event only repeats a movement from before the opening is decided here if the configuration states
+        // the opening. Otherwise the event keeps the movement's time, and the insert uses the stored opening.
         PaymentEvent decided =
                 opened.isPresent() ? event.withFacts(event.facts().withoutRestatement()) : event;
         List<Routed> tasks = new ArrayList<>(1 + additional.size());
@@ -216,6 +223,7 @@ public record EventRouting(
         boolean collects = EffectKeys.collects(effectKey);
         boolean movesMoney =
                 EffectKeys.kind(effectKey).filter(kind -> kind.sign() != 0).isPresent();
+        // A plain payment with its own amount needs no other event, so its amount is final before booking.
         boolean selfContained = collects
                 && event.amountMinor().isPresent()
                 && facts.basis() == PaymentFacts.Basis.INCREMENT

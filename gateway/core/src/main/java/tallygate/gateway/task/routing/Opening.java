@@ -40,23 +40,27 @@ public record Opening(Basis basis, Instant at, Instant firstStart, Instant direc
     /**
      * Whether the shop may have a payment of which the gateway has had no event, so that it must not be recovered.
      *
-     * @param isOrderOpen the shop says that it still waits for the money
+     * @param isOrderOpen the shop says that it still waits for the money, which counts only if no opening is stated
      */
     public boolean leavesToShop(Instant paidAt, boolean isOrderOpen) {
         return paidAt.isBefore(directUntil) && (isStated() || !isOrderOpen);
     }
 
     /**
-     * The time from which the history that a webhook brings is news. The webhook may be the switch itself, though it is
-     * stored only later. Test webhooks switch nothing, and their money cannot be had twice.
+     * The opening for the history that a query fetches after a webhook: older movements are not booked unless the
+     * webhook is about them. Unless stated, it is no later than the webhook's arrival, because this webhook may be the
+     * switch, which is stored only later. For a test it is the first start: test webhooks switch nothing, and their
+     * money cannot be had twice.
      */
     public Instant forWebhook(Instant arrivedAt, boolean isTest) {
         return isTest ? firstStart : isStated() || at.isBefore(arrivedAt) ? at : arrivedAt;
     }
 
     /**
-     * Whether a webhook that repeats a movement is about one from before the opening. Square's first report of a capture
-     * has the form of an update, and the capture is a moment older than the switch that this webhook makes.
+     * Whether a webhook that only repeats a movement, as an update does, is about one from before the opening, and so
+     * must not book it. A test, or an event within a minute of its movement, is compared with the first start instead.
+     * Example: Square's first report of a capture has the form of an update. If that webhook is the switch, the capture
+     * is a moment older than the opening, and must still be booked.
      *
      * @param eventTime some providers give the movement's time here too
      */

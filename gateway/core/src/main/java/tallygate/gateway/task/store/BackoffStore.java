@@ -23,16 +23,15 @@ import tallygate.gateway.jdbc.Transactor;
 import tallygate.gateway.task.WaitReason;
 
 /**
- * The tasks of a route that wait for a retry. A retry that is made early does not count against the schedule, so
- * sending tasks to a receiver that is still down cannot exhaust them.
- *
- * <p>Ends the backoff of a route's tasks early, on an operator's request or after an outage.
- * Finds tasks along the due index without locks, then updates them by primary key under the same conditions.
+ * Ends the backoff of a route's tasks early, on an operator's request or after an outage, and adds up the money that
+ * waits. A retry that is made early does not count against the schedule, so sending tasks to a receiver that is still
+ * down cannot exhaust them. Tasks are found along the due index without locks, then updated by primary key under the
+ * same conditions.
  */
 public final class BackoffStore {
     /**
-     * The least wait after an attempt that an unchanged shop's script may still be working on. A script that first
-     * checks whether the order is paid would book a second call too. Only an operator shortens it.
+     * The least wait after an attempt that a plugin (a shop's existing webhook script) may still be working on. A
+     * script that first checks whether the order is paid would book a second call too. Only an operator shortens it.
      */
     public static final Duration SCRIPT_WAIT = Duration.ofMinutes(2);
 
@@ -90,8 +89,9 @@ public final class BackoffStore {
         """.formatted(LANE, NOT_DUE, MAY_FOLLOW);
 
     /**
-     * A task whose early retry failed has one attempt since the last success, and keeps to its schedule. Otherwise a
-     * task that always fails would never run out of retries.
+     * The tasks that failed in an outage and may be retried early. A task whose early retry failed has only one attempt
+     * since the last success, and keeps to its schedule. Otherwise one that always fails would never run out of
+     * retries.
      */
     private static final String FOLLOWERS = """
         SELECT id
@@ -191,7 +191,10 @@ public final class BackoffStore {
         return transactor.read("last success", session -> time(session.prepare(LAST_SUCCESS, route)));
     }
 
-    /** An outage that has ended and left tasks in backoff. Isolated failures between successes are none. */
+    /**
+     * An outage that has ended and left tasks in backoff. It takes the middle, last and first of the waiting tasks'
+     * failures, and examines the time between the two successes around each. Isolated failures are no outage.
+     */
     public Optional<Outage> endedOutage(String route) {
         return transactor.read("ended outage", session -> {
             Optional<Instant> lastSuccess = time(session.prepare(LAST_SUCCESS, route));

@@ -242,18 +242,21 @@ public final class BookingUpdates {
         }
     }
 
-    /** {@link TaskEvent#ASK}. This and the three answers return false if they do not apply. */
+    /**
+     * Holds a task whose money may be booked by hand, so that an operator is asked. This method and the three answers
+     * below return false if the task is neither pending nor rejected.
+     */
     public static boolean hold(JdbcSession session, TaskId task, Sentence why) throws SQLException {
         var stored = ErrorColumns.of(why);
         return session.update(HOLD, stored.text(), stored.sentence(), NewTask.Start.Held.WAIT, task) == 1;
     }
 
-    /** {@link TaskEvent#ANSWER_DELIVER}. */
+    /** The operator's answer that the task is to be delivered: it becomes due now. */
     public static boolean deliver(JdbcSession session, TaskId task) throws SQLException {
         return session.update(ANSWER, TaskStatus.PENDING.code(), OptionalLong.empty(), 0, task) == 1;
     }
 
-    /** {@link TaskEvent#ANSWER_BOOKED}. Without {@code AWAITS_BOOKING}, an ended task's event counts. */
+    /** The answer that the receiver has the money by hand. It clears {@code AWAITS_BOOKING}, so the event counts. */
     public static boolean endAsBooked(JdbcSession session, TaskId task, Actor actor, Sentence reason)
             throws SQLException {
         return end(
@@ -265,7 +268,7 @@ public final class BookingUpdates {
                 Sentence.of("outcome.by-hand.quote", reason));
     }
 
-    /** {@link TaskEvent#ANSWER_DUPLICATE}. */
+    /** The answer that the ledger has the money already: the task ends as rejected, and its event does not count. */
     public static boolean endAsDuplicate(JdbcSession session, TaskId task, Actor actor) throws SQLException {
         return end(session, task, TaskState.StoredEnd.REJECTED, 0, actor, Sentence.of("outcome.in-ledger"));
     }

@@ -11,7 +11,11 @@ import tallygate.gateway.jdbc.MultiRowSql;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.work.Ordering;
 
-/** Sorts the candidates of one claim into those that run now, those that are too young, and those that must wait. */
+/**
+ * Sorts the tasks that one claim has locked on an ordered route. A <em>head</em> runs now. A task <em>behind</em> an
+ * older, unfinished one is parked until that one wakes it. A <em>young</em> task waits until it is
+ * {@link Ordering#settle} old, by which time any older acknowledged event is committed and can go first.
+ */
 public final class ClaimTurns {
     /** Minimum delay before a parked task is rechecked without a wake-up. Grows with its age. */
     private static final long RECHECK_MICROS = 30_000_000;

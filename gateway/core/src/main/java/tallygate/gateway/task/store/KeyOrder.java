@@ -13,7 +13,7 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.work.Ordering;
 
-/** Passes only the oldest unfinished task of each business key. */
+/** On an ordered route, lets only the oldest unfinished task of each business key (order number) run. */
 public final class KeyOrder implements ClaimOrder {
     private record Position(Duration age, boolean hasOlder) {}
 

@@ -31,7 +31,11 @@ import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.work.LateResultRule;
 import tallygate.gateway.task.work.WorkStore.TakeOverResult;
 
-/** Leases tasks in order to apply late results, and reports the results that come after a person has decided. */
+/**
+ * Takes over the leases of tasks for which a <em>late result</em> has come: a receiver's asynchronous report, such as a
+ * queue consumer's, for which no attempt on this node waits. The new epoch fences any running attempt, and the caller
+ * then writes the outcome. If a person has ended or holds the task, a success is only reported.
+ */
 public final class LateResultLease {
     private static final Actor RECEIVER = new Actor("receiver", "result");
     private static final String IS_REPORTED = """
@@ -103,7 +107,7 @@ public final class LateResultLease {
         return leases.stream().map(Lease::id).toList();
     }
 
-    /** Such a result needs no statement of its own. */
+    /** Whether the result answers the attempt that holds the lease. All such tasks are taken over in one statement. */
     private static boolean answersRunningAttempt(LateResults.Result result, Row task) throws SQLException {
         return task.getInt("status") == TaskStatus.PROCESSING.code()
                 && result.deliveryNumber().equals(OptionalInt.of(task.getInt("lease_epoch")));

@@ -132,6 +132,7 @@ public final class MySqlAdminStore implements AdminStore {
             if (change.to() == TaskStatus.PENDING && seen.get().isEmptied()) {
                 return new ChangeResult.Emptied(find(session, change.task()).orElseThrow());
             }
+            // COMPENSATED means that the operator ends the task. A genuine held event is then booked, but not sent.
             if (change.to() == TaskStatus.COMPENSATED && seen.get().waitReason() == WaitReason.HELD) {
                 TaskRow held = find(session, change.task()).orElseThrow();
                 if (held.isHeldThoughGenuine() && !releaseCheck.needsApproval(session, held.id())) {

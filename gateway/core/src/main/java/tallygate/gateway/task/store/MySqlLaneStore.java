@@ -17,7 +17,7 @@ import tallygate.gateway.jdbc.Transactor;
 import tallygate.gateway.task.work.HandlerNames;
 import tallygate.gateway.task.work.LaneStore;
 
-/** Stores lane state. Each change commits with its audit entry. */
+/** Stores whether each route's lane is paused or ordered. Each such change commits with its audit entry. */
 public final class MySqlLaneStore implements LaneStore, HandlerNames {
     private static final String ALL = """
         SELECT lane, route, paused_at, paused_by, paused_why, ordered, retry_requests

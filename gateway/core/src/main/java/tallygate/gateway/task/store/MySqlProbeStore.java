@@ -15,7 +15,7 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.work.ProbeStore;
 
-/** Stores outcome probes in {@code task_probe}. One node at a time claims each. */
+/** Stores in {@code task_probe} the questions whether a delivery took effect. One node at a time claims each. */
 public final class MySqlProbeStore implements ProbeStore {
     private record Taken(TaskId task, Cause cause, int asked, int reopened) {}
 

@@ -16,6 +16,8 @@ import tallygate.gateway.task.TaskStatus;
 /**
  * The statements for the {@link TaskEvent}s that operators cause, inside the caller's transaction. A method that
  * returns false has changed nothing. A {@code version} is the {@code status.epoch.retries} that the operator saw.
+ *
+ * <p>A <em>suspect</em> is a task that arrived under a revoked key, and may be forged.
  */
 public final class OperatorUpdates {
     private static final String CHANGED = "state_version = state_version + 1, updated_at = UTC_TIMESTAMP(3)";
@@ -26,7 +28,11 @@ public final class OperatorUpdates {
                     + " UTC_TIMESTAMP(3), "
                     + CHANGED;
 
-    /** A sibling, or a task that was sent without its amount, may yet become the carrier of an entry. */
+    /**
+     * Sets {@code is_resend} on a delivered task that is sent again, so that resolving it leaves it delivered. A
+     * sibling, or a task that was sent without its amount, is not marked, since it may yet become the carrier of an
+     * entry.
+     */
     private static final String MARK_RESEND = """
         is_resend = IF(status = {task.failed}, is_resend,
                        ? AND attempts > 0 AND effect_of IS NULL AND (effect_key IS NULL OR amount_minor IS NOT NULL))\
@@ -136,12 +142,12 @@ public final class OperatorUpdates {
         return session.update(RESEND, staysDelivered, task, version) == 1;
     }
 
-    /** {@link TaskEvent#END_RESEND}. */
+    /** Gives up a resend, which leaves the task delivered as it was. False if the task is not being resent. */
     public static boolean endResend(JdbcSession session, TaskId task, TaskStatus seen) throws SQLException {
         return session.update(END_RESEND, task, seen.code()) == 1;
     }
 
-    /** {@link TaskEvent#TAKE_BACK}. */
+    /** Reopens a task that a person had resolved or cancelled, because the receiver lacks its money after all. */
     public static boolean takeBack(JdbcSession session, TaskId task, String version) throws SQLException {
         return session.update(TAKE_BACK, task, version) == 1;
     }

@@ -17,7 +17,11 @@ import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.work.ProbeStore.Cause;
 import tallygate.gateway.task.work.TaskTransition;
 
-/** Schedules an outcome probe in the transaction that completes the task. */
+/**
+ * Schedules an <em>outcome probe</em>, a later question to the receiver, in the transaction that completes the task.
+ * The probe asks whether the delivery took effect ({@code task_probe}), or for its order's balance
+ * ({@code balance_probe}).
+ */
 public final class ProbeScheduler {
 
     private ProbeScheduler() {}
@@ -86,7 +90,10 @@ public final class ProbeScheduler {
         }
     }
 
-    /** The task's row lock prevents new probes. One that finishes concurrently only causes a harmless refusal. */
+    /**
+     * Whether a failed task's probe is still open, so that an operator may not resolve the task yet. The caller's lock
+     * on the task prevents new probes. One that finishes concurrently only causes a harmless refusal.
+     */
     public static boolean isPending(JdbcSession session, TaskId task) throws SQLException {
         return session.prepare(ProbeSql.IS_OPEN, task).exists();
     }

@@ -2,9 +2,16 @@ package tallygate.gateway.task.store;
 
 import tallygate.gateway.jdbc.MultiRowSql;
 
-/** Statements on {@code task_probe}, and those that schedule a row of {@code balance_probe}. */
+/**
+ * SQL for outcome probes, the questions that check a receiver after a delivery. A row of {@code task_probe} asks
+ * whether one task took effect, and one of {@code balance_probe} asks a route for an order's balance. {@code asked}
+ * counts the questions so far, and {@code cause} says whether the task had succeeded or failed.
+ */
 public final class ProbeSql {
-    /** A question that is due earlier serves this movement too, or is put off when it finds the movement too recent. */
+    /**
+     * Keeps one question per order and route, at the earlier time. If that is too soon for the new movement, the probe
+     * puts itself off.
+     */
     private static final String UNLESS_DUE_EARLIER = """
         ON DUPLICATE KEY UPDATE
            balance_probe.due_at = LEAST(COALESCE(balance_probe.due_at, VALUES(due_at)), VALUES(due_at)),

@@ -23,7 +23,10 @@ import tallygate.gateway.task.WaitReason;
 import tallygate.gateway.task.work.LateResultRule;
 import tallygate.gateway.text.ErrorText;
 
-/** Reads what the attempts and the audit log say about a task's results. */
+/**
+ * Reads a task's attempts and audit log in order to judge a <em>late result</em>: a receiver's asynchronous report,
+ * such as a queue consumer's, for which no attempt on this node waits. Each lease of a task has the next epoch.
+ */
 final class ResultHistory {
     private static final MultiRowSql ATTEMPTS = MultiRowSql.of("""
         SELECT task_id, lease_epoch, outcome, wait_reason, error, error_sentence
@@ -44,7 +47,12 @@ final class ResultHistory {
 
     private ResultHistory() {}
 
-    /** @param task a row of {@link WorkSql#LOCK_FOR_RESULTS} */
+    /**
+     * Collects the facts by which {@link LateResultRule} decides. Chief among them is the last <em>superseded</em>
+     * epoch, whose results no longer count because the task succeeded then, or booking has changed it since.
+     *
+     * @param task a row of {@link WorkSql#LOCK_FOR_RESULTS}
+     */
     static LateResultRule rule(JdbcSession session, Row task, Outcome result) throws SQLException {
         TaskId id = new TaskId(task.getLong("id"));
         int epoch = task.getInt("lease_epoch");
@@ -93,7 +101,7 @@ final class ResultHistory {
         };
     }
 
-    /** A result takes the next epoch, and is recorded under it. */
+    /** For each lease that a result has taken over, that result. It is recorded as an attempt of a later epoch. */
     static Map<Lease, Outcome> resultsAfter(JdbcSession session, List<Lease> leases) throws SQLException {
         Map<TaskId, Lease> byTask = new HashMap<>();
         leases.forEach(lease -> byTask.put(lease.id(), lease));

@@ -18,7 +18,10 @@ import tallygate.gateway.task.TaskEvent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
-/** The statements for {@link TaskEvent#DECLINE} and {@link TaskEvent#SELECT}, inside the caller's transaction. */
+/**
+ * Ends a task unsent if its route's {@code select} condition does not match the payment ({@link TaskEvent#DECLINE}),
+ * and reopens it once it does ({@link TaskEvent#SELECT}). Runs inside the caller's transaction.
+ */
 public final class SelectionUpdates {
     private static final Actor GATEWAY = new Actor("select", "gateway");
 

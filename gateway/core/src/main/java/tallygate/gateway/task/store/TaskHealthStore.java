@@ -22,12 +22,13 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.admin.RefusedType;
 
 /**
- * Bounded queries for tasks that need an operator's attention. A refusal is <em>harmless</em> if the receiver has no
- * use for the event: it is of a {@link RefusedType}, or reports the end of an order. Harmless refusals never make a
- * route fail, and are left out of the failed tasks unless they concern money.
+ * Finds the failing routes and the tasks that need an operator's attention, for alerts. A route is <em>failing</em> if
+ * nothing has succeeded on it since a failure; a delivery <em>fails alone</em> if others succeed between its attempts.
+ * The queries are bounded and read lane by lane along the due index, so that their cost does not grow with the table.
  *
- * <p>Finds failing routes for alerts. It reads lane by lane along the due index, so that the cost does not grow with the
- * table.
+ * <p>A refusal is <em>harmless</em> if the receiver has no use for the event: it is of a type that the receiver always
+ * refuses ({@link RefusedType}), or reports the end of an order. Harmless refusals never make a route fail, and are
+ * left out of the failed tasks unless they concern money. An <em>inquiry</em> is a task that queries a provider.
  */
 public final class TaskHealthStore {
     private static final String LATEST_FAILED = """
@@ -207,6 +208,7 @@ public final class TaskHealthStore {
         });
     }
 
+    /** Classifies each lane by its retried tasks that are older than the period, leaving out harmless refusals. */
     private Failing failing(Duration period) {
         return transactor.read("failing routes", session -> {
             var failing = new Failing(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new HashMap<>());

@@ -2,7 +2,11 @@ package tallygate.gateway.task.store;
 
 import tallygate.gateway.jdbc.MultiRowSql;
 
-/** SQL for ordered lanes. It finds a key's tasks through k_biz, and updates locked rows by primary key. */
+/**
+ * SQL for routes that deliver in order, where a task waits for the older tasks of its <em>key</em>, the order number
+ * {@code biz_id}. A claim <em>parks</em> such a task, and the end of the task before it <em>wakes</em> it. The
+ * statements find a key's tasks through the index {@code k_biz}, and update locked rows by primary key.
+ */
 public final class TaskOrderingSql {
     /**
      * Age in microseconds, and whether an older task of the key is unfinished: pending, processing, or the given
@@ -28,6 +32,7 @@ public final class TaskOrderingSql {
             "EXISTS (SELECT 1 FROM task_attempt a WHERE a.task_id = o.id AND a.lease_epoch = o.lease_epoch AND"
                     + " a.refusal_status > 0)";
 
+    /** Delays a new task until it has the given age, by which time any older event of its key is committed. */
     public static final MultiRowSql LET_SETTLE = MultiRowSql.of("""
         UPDATE async_task FORCE INDEX (PRIMARY)
            SET wait_reason = {wait.order}, next_retry_time = created_at + INTERVAL ? MICROSECOND

@@ -14,14 +14,17 @@ import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 import tallygate.gateway.text.FormerErrors;
 
-/** Reads what a task's row and history say about its state. All expressions are about a task {@code t}. */
+/**
+ * SQL expressions and queries that derive, from a task's row, attempts and audit log, its {@link TaskState}, why it
+ * ended, and whether the receiver may have applied it. All expressions are about a row of {@code async_task t}.
+ */
 public final class TaskStates {
     /** Who the audit log names for what booking does. */
     public static final Actor LEDGER = new Actor("ledger", "gateway");
 
     /**
-     * A {@link TaskState.StoredEnd}. For a task that a version before 0.11.0 has ended, its last audit entry tells. Such a
-     * version leaves a stored reason when it reopens a task, but it starts a new epoch.
+     * Why the task ended, as a {@link TaskState.StoredEnd}. Versions before 0.11.0 store no reason, so the last audit
+     * entry tells. They also leave a stored reason behind when they reopen a task, so it counts only for its own epoch.
      */
     public static final String END_REASON =
             """
@@ -61,8 +64,9 @@ public final class TaskStates {
         """.formatted(ErrorColumns.is("a.error", Cause.TOO_EARLY));
 
     /**
-     * Whether some attempt is not known to be unapplied. The result "early" can also follow an attempt whose outcome
-     * was unknown, and settles it; it adds a record, but no attempt.
+     * Whether the receiver may have applied some attempt, because not each is recorded as refused or too early. An
+     * attempt with an unknown outcome is settled if the receiver's late result "too early" follows it; that result adds
+     * a row to {@code task_attempt}, but no attempt.
      */
     public static final String IS_UNCERTAIN = """
         (t.last_outcome = {outcome.unknown} AND NOT ((%s AND NOT %s) IS TRUE AND EXISTS (
@@ -74,7 +78,7 @@ public final class TaskStates {
                     FormerErrors.isWaitHeader("t.last_error"),
                     UNAPPLIED_ATTEMPTS);
 
-    /** The same, without reading the attempts of a task whose status tells. */
+    /** True if the receiver may have applied the task. Reads its attempts only if the status does not decide. */
     static final String MAY_BE_APPLIED = """
         CASE WHEN t.status = {task.success} THEN t.lease_epoch > 0 OR t.effect_of IS NULL
              WHEN t.status = {task.processing} THEN TRUE

@@ -12,16 +12,17 @@ import tallygate.gateway.task.WaitReason;
 import tallygate.gateway.task.work.TaskTransition;
 
 /**
- * The column values of a transition.
+ * What the end of an attempt writes to {@code async_task} and {@code task_attempt}. {@link #bind} gives the values in
+ * the order of {@link WorkSql#TRANSITION}.
  *
- * @param name in {@code task_attempt}
+ * @param name the attempt's {@code outcome} in {@code task_attempt}
  * @param failures 1 to increment retry_count
  * @param unstarted 1 to decrement attempts
  * @param keepsCrashes 1 to keep the crash count, because the task did not run
- * @param delayMicros whole milliseconds
- * @param outcome -1 leaves the last one
- * @param error null leaves the last one
- * @param statusUrl null for none
+ * @param delayMicros until the task is due again, rounded down to whole milliseconds
+ * @param outcome the code of a {@link LastOutcome}; -1 keeps the stored one
+ * @param error null keeps the stored one
+ * @param statusUrl where to poll for the result of an accepted attempt; null for none
  */
 record TransitionColumns(
         TaskTransition transition,

@@ -7,6 +7,10 @@ import tallygate.gateway.task.PaymentFlag;
 /**
  * SQL that leases and completes tasks. Locking scans follow k_due. Updates force the primary key: with few tasks in
  * flight, the optimizer would choose the status index and lock other nodes' rows.
+ *
+ * <p>While a task is processing, {@code next_retry_time} is the end of its lease. Setting {@code link_due} makes the
+ * ledger look at the task again. {@code signalled} says that the shop announced the task's order during the attempt, so
+ * a "too early" causes no wait. A <em>take-over</em> leases a task in order to apply a result that came asynchronously.
  */
 public final class WorkSql {
     /**

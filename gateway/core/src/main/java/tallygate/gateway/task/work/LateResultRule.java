@@ -5,7 +5,12 @@ import tallygate.callback.Outcome;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * Decides what a result does to its task when no attempt on this node waits for it. Has no side effects.
+ * Decides what a receiver's asynchronous result, such as a queue consumer's, does to its task when no attempt on this
+ * node waits for it. The result's <em>token</em> names the epoch of the delivery that it answers. Has no side effects.
+ *
+ * <p>A success of any delivery that is not superseded completes the task, even a failed one, unless a person holds or
+ * has ended it. A failure with a token counts only if it answers the latest lease, since the task has otherwise moved
+ * on.
  *
  * @param epoch of the task's latest lease
  * @param wasSent an attempt of this gateway may have reached the receiver
@@ -23,6 +28,7 @@ public record LateResultRule(
         int lastSent,
         boolean isRepeat) {
     public enum Verdict {
+        /** The result becomes the task's outcome, as if an attempt had returned it. */
         APPLY,
         /** The receiver has done what a person ended or holds. The task stays as it is. */
         REPORT,

@@ -7,11 +7,12 @@ import java.util.Map;
 import tallygate.callback.Sentence;
 import tallygate.callback.handler.OutcomeProbe;
 
-/** An outcome probe that knows orders instead of deliveries: it tells whether an order has ever been paid. */
+/** A query on the shop's database that checks deliveries by asking whether their order has ever been paid. */
 public interface OrderQuery extends OutcomeProbe {
     /**
      * @param detail what the query returned, or its error
-     * @param isUnclear it is a yes, but not every row gave true, 1 or a Unix time
+     * @param isUnclear the answer is yes, but not every row gave true, 1 or a Unix time. This raises an alert about the
+     *     query, and closes only the query's own report that the shop lacks the payment
      */
     record Reply(Answer answer, Sentence detail, boolean isUnclear) {
         public Reply(Answer answer, String detail) {

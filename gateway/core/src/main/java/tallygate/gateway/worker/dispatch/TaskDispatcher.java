@@ -129,6 +129,11 @@ public final class TaskDispatcher {
         dispatch();
     }
 
+    /**
+     * Frees the call's slot, and tells the route's limiter, alarms and bad-release detection how the call went. Then
+     * queues the task's transition for writing, unless the lease was lost, the call abandoned, or the outcome is
+     * stored.
+     */
     public void afterCall(InFlightTask inFlight, Outcome returned) {
         Outcome outcome = outcomeWriter.encryptReason(inFlight, returned);
         if (LeasedHandler.ENDED_WITHOUT_CALL.equals(outcome)) {
@@ -215,6 +220,10 @@ public final class TaskDispatcher {
                 runtime.random());
     }
 
+    /**
+     * Applies the route's retry policy, and lengthens the delay in two cases: the receiver always refuses this event
+     * type, or a plugin gave no answer and may still be working on the forwarded webhook.
+     */
     private TaskTransition decide(InFlightTask inFlight, Outcome outcome) {
         TaskTransition transition =
                 TransitionPolicy.after(outcome, inFlight.task(), inFlight.route(), runtime.random());

@@ -11,8 +11,10 @@ import tallygate.callback.Outcome;
 import tallygate.gateway.runtime.StoreException;
 
 /**
- * Tells a queue's slow consumer from an absent one. Behind a backlog every attempt ends without its result, although the
- * consumer keeps completing earlier ones. Thread-safe.
+ * Tells a slow consumer from an absent one, on a route that publishes to a broker and waits for the consumer's result.
+ * Behind a backlog every attempt ends without its result, although the consumer keeps completing earlier messages. Such
+ * an attempt signals {@code BEHIND}, which only lowers the route's concurrency. After 30 seconds without a success on
+ * any node it signals {@code OVERLOADED}, which also counts towards opening the circuit breaker. Thread-safe.
  */
 public final class ConsumerProgress {
     private static final long SILENCE_MAX_NANOS = TimeUnit.SECONDS.toNanos(30);

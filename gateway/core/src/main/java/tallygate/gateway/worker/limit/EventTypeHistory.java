@@ -8,8 +8,9 @@ import tallygate.callback.FailedCall;
 import tallygate.gateway.task.LeasedTask;
 
 /**
- * Which event types a route's receiver has accepted and refused on this node, so that events it does not want cannot
- * shut out the others. Guarded by the lock of {@code InFlightTasks}.
+ * Remembers which event types a route's receiver has accepted and refused on this node, so that events it does not want
+ * cannot open the circuit breaker, or keep it open, and shut out the others. Guarded by the lock of
+ * {@code InFlightTasks}.
  */
 public final class EventTypeHistory {
     /** Event types come from verified webhooks, but a provider may put ids into them. */
@@ -20,9 +21,9 @@ public final class EventTypeHistory {
 
     /**
      * Records a call's result. A plugin's refusal counts against its health only if it used to accept the type, and the
-     * status is that of a broken or misplaced shop. While the breaker is closed, each such event counts once.
+     * status is 5xx or says that the route is misconfigured. While the breaker is closed, only first attempts count.
      *
-     * @return what the result says about the receiver's health
+     * @return the given signal, or {@code NONE} if the breaker and the concurrency limit should ignore the call
      */
     public ReceiverSignal record(
             LeasedTask task, ReceiverSignal signal, @Nullable FailedCall failure, boolean isBreakerClosed) {

@@ -8,7 +8,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds the routes on which this node's attempts only fail, from its own counts. Not thread-safe. */
+/**
+ * Finds the routes on which this node's attempts only fail, from its own metrics. If another node has succeeded
+ * meanwhile, {@link TaskAlerts} names this node in the alert as the one that fails. Not thread-safe.
+ */
 public final class FailureStreaks {
     private static final int FAILURES_MIN = 3;
 

@@ -17,7 +17,10 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.admin.RefusedType;
 import tallygate.gateway.task.routing.EventSelector;
 
-/** Keeps one alert for each route that still selects event types which its receiver refuses. */
+/**
+ * Keeps one alert for each route that still selects event types which its receiver always refuses. The alert suggests
+ * an {@code events} setting that excludes them, and ends once the route no longer selects them.
+ */
 public final class RefusedTypeAlerts {
     private final AlertManager alerts;
     private volatile Map<String, List<String>> events = Map.of();
@@ -31,7 +34,10 @@ public final class RefusedTypeAlerts {
         events = Map.copyOf(byRoute);
     }
 
-    /** @param failing a task of each failing route. While other types fail too, no further type is blamed. */
+    /**
+     * @param failing a task of each failing route. If its type is not a refused one, the receiver may just be down, so
+     *     the route keeps an open alert as it is and gets no new one
+     */
     public void update(List<RefusedType> types, Collection<TaskRow> failing) {
         Map<String, Alert> open = new HashMap<>();
         alerts.unresolved(AlertKind.EVENT_TYPE_REFUSED).forEach(alert -> open.put(alert.subject(), alert));

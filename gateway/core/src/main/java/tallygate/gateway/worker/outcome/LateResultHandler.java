@@ -140,7 +140,10 @@ public final class LateResultHandler implements LateResults {
                 .toList();
     }
 
-    /** A success on a route with a probe also schedules that, so it is left to {@link #apply}. */
+    /**
+     * The fast path: completes, in one commit, the successes whose attempt is still running. On a route with an outcome
+     * probe a success must also schedule the probe, so it is left to {@link #apply}.
+     */
     private void completeRunning(List<LateResults.Result> results, Map<Long, Settlement> taken) {
         Map<String, WorkRoute> withoutProbe = new HashMap<>(routes);
         withoutProbe.values().removeIf(route -> route.rules().probe().isPresent());
@@ -201,8 +204,8 @@ public final class LateResultHandler implements LateResults {
     }
 
     /**
-     * The ledger counts one attempt as not applied for each record that starts as "early" does. A result that answers
-     * no attempt must not be counted, or it would make up for a later attempt that times out.
+     * Rewords a "too early" result that comes when every attempt has its answer already. The ledger counts one attempt
+     * as not applied for each such record, so a repeat would wrongly make up for a later attempt that times out.
      */
     private static Outcome asRepeat(Outcome outcome) {
         return outcome instanceof Outcome.Park park

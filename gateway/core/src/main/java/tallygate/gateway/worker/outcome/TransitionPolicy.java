@@ -23,13 +23,21 @@ import tallygate.gateway.worker.policy.WorkRoute;
 import tallygate.gateway.worker.queue.CrashSuspectQueue;
 import tallygate.gateway.worker.queue.InFlightTask;
 
-/** Maps the outcome of an attempt to a task transition. Has no side effects. */
+/**
+ * Maps the outcome of an attempt to a task transition. Has no side effects. A failure is retried until the route's
+ * retries or its deadline run out, and a permanent one fails the task at once. A receiver's "not yet" <em>parks</em>
+ * the task, which uses no retry until the deadline for waiting has passed.
+ */
 public final class TransitionPolicy {
     private static final Duration BREAKER_WAIT_MIN = Duration.ofMillis(200);
     private static final Duration RARE_RETRY = Duration.ofHours(1);
 
     private TransitionPolicy() {}
 
+    /**
+     * Also schedules the route's outcome probe, which later asks the receiver what it has booked. A probe for balances
+     * follows only live money, and one that asks whether an order is paid follows only live payments.
+     */
     public static TaskTransition after(Outcome outcome, LeasedTask task, WorkRoute route, RandomGenerator random) {
         TaskTransition transition = after(outcome, task, route.policy(), random);
         if (transition instanceof TaskTransition.Done && outcome instanceof Outcome.Done done) {
@@ -95,7 +103,9 @@ public final class TransitionPolicy {
         };
     }
 
-    /** Puts off the retry after an attempt that may still be running, whatever the route's policy says. */
+    /**
+     * Delays the retry by at least two minutes, whatever the policy says, as the shop's script may still be running.
+     */
     public static TaskTransition afterScript(TaskTransition.Retry retry) {
         return new TaskTransition.Retry(
                 retry.lease(),

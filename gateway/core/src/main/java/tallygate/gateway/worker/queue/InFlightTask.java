@@ -28,6 +28,7 @@ public final class InFlightTask {
     public enum SkipReason {
         /** The route was removed, or the worker is not accepting tasks. */
         NOT_ACCEPTING,
+        /** Too many nodes have crashed while running it, so it fails. */
         WORKERS_LOST,
         /** The circuit breaker of its route is open. */
         BREAKER,
@@ -91,7 +92,7 @@ public final class InFlightTask {
         return outcome.equals(stored);
     }
 
-    /** Whether a result may take over the lease at any time, which is then no fault. */
+    /** Whether the handler waits for a consumer's result, which may reach any node and take over the lease normally. */
     public boolean awaitsResult() {
         return route.handler().awaitsResults();
     }

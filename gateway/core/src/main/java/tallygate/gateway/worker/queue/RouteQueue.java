@@ -9,7 +9,11 @@ import tallygate.gateway.worker.limit.EventTypeHistory;
 import tallygate.gateway.worker.limit.RouteLimiter;
 import tallygate.gateway.worker.policy.WorkRoute;
 
-/** One route's queued tasks and capacity on this node. Guarded by the lock of {@link InFlightTasks}. */
+/**
+ * One route's queued tasks on this node, and how many more it may lease. The capacity is the route's
+ * {@code concurrency} plus {@code waiting}, less the leases held or reserved. It shrinks with the adaptive concurrency
+ * limit, and is zero while the route is paused or its breaker is open. Guarded by the lock of {@link InFlightTasks}.
+ */
 public final class RouteQueue {
     WorkRoute route;
     RouteLimiter limiter;
@@ -53,8 +57,8 @@ public final class RouteQueue {
     }
 
     /**
-     * How long the breaker keeps the task waiting. Probes that the receiver would refuse anyway could keep it open for
-     * good.
+     * How long the circuit breaker keeps the task waiting. When it begins to probe, tasks of types that the receiver
+     * last refused wait a little longer, since as probes they could keep it open for good.
      */
     public Duration breakerWait(LeasedTask task) {
         return limiter.choosesProbes() ? types.probeDelay(task) : limiter.openFor();
@@ -65,7 +69,10 @@ public final class RouteQueue {
         return Math.max(0, effectiveCapacityLeft());
     }
 
-    /** Under an order that the user wrote, tasks must settle first, so they are always claimed. */
+    /**
+     * Whether a new task may come in memory, without a claim. If the user has configured an order it may not, since the
+     * claim enforces that. Under the order of {@code format: original} it may if no other task must precede it.
+     */
     public boolean acceptsHandOvers(boolean isInOrder) {
         return !isRemoved
                 && route.rules()
@@ -80,6 +87,7 @@ public final class RouteQueue {
                 - Math.max(1, (route.limits().concurrency() + route.limits().waiting()) / 4);
     }
 
+    /** The capacity for expired leases, which may slightly exceed the limit because they have already waited. */
     public int capacityForExpired() {
         return isPaused ? 0 : configuredCapacityLeft() + 1 + route.limits().concurrency() / 8;
     }
