@@ -7,7 +7,11 @@ import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.intake.HandOver;
 
-/** Reports no capacity until the worker has started, because the listener opens before the database is available. */
+/**
+ * Stands between the intake and the worker, because the listener opens before the database is available and so before
+ * the worker exists. Until {@link #open}, it refuses every reservation and passes no task on for booking. Nothing is
+ * lost by that, since such tasks are found in the database later.
+ */
 final class DeferredHandOver implements HandOver {
     private volatile @Nullable HandOver worker;
 

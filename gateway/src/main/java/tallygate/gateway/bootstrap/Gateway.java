@@ -308,6 +308,7 @@ public final class Gateway {
         intake.replace(EndpointFactory.table(config, bindings));
     }
 
+    /** Stops or resumes deliveries and sagas. The clock guard calls this when the node's clock is skewed. */
     private void setSuspended(boolean suspended) {
         sagas.setSuspended(suspended);
         Worker current = worker;
@@ -316,6 +317,7 @@ public final class Gateway {
         }
     }
 
+    /** Another database server has taken over and may lack the last commits, so caches and checks start anew. */
     private void serverChanged() {
         intake.databaseChanged();
         committed.serverMayHaveChanged();
@@ -453,6 +455,10 @@ public final class Gateway {
         }
     }
 
+    /**
+     * Builds each route's handler, wraps it for forwarding and for completing tasks from their payment, and adds the
+     * internal routes that confirm hints.
+     */
     private List<WorkRoute> workRoutes(GatewayConfig config, EndpointBindings bound) {
         return confirmations.addRoutes(
                 PaymentModule.prepared(

@@ -26,7 +26,10 @@ final class LastSeen {
         this.file = dataDir.resolve("last-seen.json");
     }
 
-    /** False without evidence: if the file is missing, damaged, or from another installation. */
+    /**
+     * True if the database lacks rows that the file records, in which case the node starts with its routes paused.
+     * False also if the file is missing, damaged, or from another installation.
+     */
     boolean hasDatabaseGoneBack() {
         try {
             return database.hasLost(Seen.of(PlainJson.MAPPER.readTree(Files.readString(file))));

@@ -22,7 +22,7 @@ import tallygate.gateway.selection.SelectingHandler;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.worker.policy.WorkRoute;
 
-/** Builds the parts of the payment model from the configuration. */
+/** Adds two steps to each route's handler: completing a task from its payment, and the route's {@code select}. */
 final class PaymentModule {
     private PaymentModule() {}
 
@@ -52,8 +52,9 @@ final class PaymentModule {
     }
 
     /**
-     * A missing amount is booked even if the route declines the payment, but a declined task must not forward its
-     * batch.
+     * Orders the two steps. An envelope route completes the task first, so that a missing amount is fetched and booked
+     * even if {@code select} declines the payment. A route with {@code format: original} selects first, because a
+     * declined task must not forward the batch of events that it came in.
      */
     private static Handler wrap(
             Handler handler, RouteConfig route, DeliveryPreparer preparer, PaymentSelection selection) {

@@ -19,8 +19,10 @@ import tallygate.gateway.task.store.RestoredLanes;
 import tallygate.gateway.task.work.LaneStore;
 
 /**
- * Keeps a node on restored data from acting until an operator first resumes a route. The data may be a copy, or lack
- * what the shop has done since. A restore needs all nodes stopped, so the pause can only end while a node runs.
+ * Stops deliveries and sagas after the database was restored, until an operator first resumes a route. The data may be
+ * a copy, or lack what the shop has done since. The pause is stored on the special lane {@code LaneStore.RESTORE}, by
+ * the restore script or by a node that finds rows missing at its start. A restore needs all nodes stopped, so a running
+ * node only has to watch for the end of the pause.
  */
 final class RestorePause {
     private static final Logger log = LoggerFactory.getLogger(RestorePause.class);
@@ -67,13 +69,14 @@ final class RestorePause {
         }
     }
 
-    /** The script knew only the routes of its own configuration. */
+    /** While the pause lasts, pauses these routes too. The restore script knew only those of its own configuration. */
     void pause(Collection<String> routes) {
         if (isOn && lasts()) {
             routes.forEach(route -> database.lanes().pause(route, GATEWAY, RestoredLanes.WHY));
         }
     }
 
+    /** Whether the stored pause still holds. First ends it if an operator has resumed any route. */
     private boolean lasts() {
         if (database.hasResumedSinceRestore()) {
             database.lanes().resume(LaneStore.RESTORE, GATEWAY, "an operator has resumed a route");

@@ -74,8 +74,9 @@ public final class SagaModule {
     private volatile boolean hasDefinitions;
 
     /**
-     * @param askable by the name of a definition, those of the accounts that feed it
-     * @param isCatchingUp by the name of a definition, whether its payments may still be recovered after the start
+     * @param askable by a definition's name, the accounts that pay its sagas and can be asked about an order
+     * @param isCatchingUp by a definition's name, whether lost payments may still be recovered after the start; a saga
+     *     then waits beyond its payment deadline
      * @param isRestored while it holds, no saga runs and no result is read
      */
     public SagaModule(
@@ -191,7 +192,7 @@ public final class SagaModule {
                         new SagaStartHandler(saga, current), links::former, payments(), current::wake);
     }
 
-    /** See {@link SagaStarter#begin}. The worker exists once the database has been reached. */
+    /** Starts a saga for the API. Throws until the database has been reached and the worker exists. */
     StartResult begin(String type, String key, String bizId, JsonValue payload, BooleanSupplier isStale) {
         SagaWorker current = worker;
         if (current == null) {

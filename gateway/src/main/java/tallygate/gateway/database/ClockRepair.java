@@ -9,8 +9,9 @@ import org.slf4j.LoggerFactory;
 import tallygate.gateway.jdbc.Transactor;
 
 /**
- * Brings leases and due times back from the future after the database's clock has gone back, so that no job waits for the old time. Each
- * repair can be repeated, so every node runs them.
+ * Repairs leases and due times after the database's clock has gone back. If it goes back an hour, every stored lease
+ * and retry would otherwise wait an hour longer. Each run looks for times that lie further ahead than the gateway ever
+ * sets them, and moves them to the present. Each repair can be repeated, so every node runs them.
  */
 public final class ClockRepair {
     public static final Duration INTERVAL = Duration.ofMinutes(1);

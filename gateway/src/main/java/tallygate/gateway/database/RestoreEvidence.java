@@ -5,7 +5,10 @@ import java.time.Instant;
 import tallygate.gateway.jdbc.Transactor;
 import tallygate.gateway.json.PlainJson;
 
-/** Tells whether the database has lost rows that a node once saw in it. */
+/**
+ * Detects a restored database. A node keeps the ids of the newest task, saga and audit row outside the database. If one
+ * of them is gone at its next start, the data was restored, and the node starts with its routes paused.
+ */
 public final class RestoreEvidence {
     /** The result key is random, and made once for each installation. */
     private static final String INSTALLATION = "(SELECT LEFT(SHA2(secret, 256), 16) FROM result_key WHERE id = 1)";
@@ -16,8 +19,8 @@ public final class RestoreEvidence {
         """.formatted(INSTALLATION);
 
     /**
-     * If a node has run here since, retention may have deleted the task, or that node has dealt with the restore
-     * already. A command is no node.
+     * Finds a row if the same installation lacks a remembered id. That proves nothing if a node has run since:
+     * retention may have deleted the task, or that node has dealt with the restore already. A command is no node.
      */
     private static final String HAS_LOST = """
         SELECT 1 FROM DUAL
@@ -55,6 +58,7 @@ public final class RestoreEvidence {
                     .toString();
         }
 
+        /** Whether both name the same rows, whenever they were read. */
         public boolean hasRowsOf(Seen other) {
             return equals(new Seen(other.installation, at, other.task, other.saga, other.audit));
         }

@@ -32,7 +32,13 @@ import tallygate.gateway.task.admin.TaskQuery;
 import tallygate.gateway.task.routing.EventRouting;
 import tallygate.signature.RawRequest;
 
-/** Reports endpoint usage and sends test callbacks through the full ingest path. May block. */
+/**
+ * Reports how each endpoint is used, and sends an operator's test callback through the real intake. May block.
+ *
+ * <p>A test is stored like any callback, but its ids start with {@link #MARK}. That prefix flags it as a test, which
+ * never counts as live money. Unless the operator asks for delivery, its tasks are also stored as held and then
+ * cancelled, so the shop gets nothing.
+ */
 public final class EndpointService {
     /** Prefix of the order and event ids of test callbacks. */
     public static final String MARK = EventRouting.TRIAL_PREFIX;
@@ -95,9 +101,10 @@ public final class EndpointService {
             }
         }
 
+        /** The intake did not respond in time. The test may still be stored. */
         record NoAnswer() implements Tried {}
 
-        /** Signing requires the provider's private key. */
+        /** Signing needs the provider's private key, or the callback could not be marked as a test. */
         record CannotSign() implements Tried {}
 
         /** The requested defect does not apply to this signature scheme. */
@@ -123,7 +130,7 @@ public final class EndpointService {
                         activeEndpoint.endpoint().bound().maker().isPresent()));
     }
 
-    /** Writes an audit entry, then submits a signed test callback. */
+    /** Signs a test event, by default a payment of 100 minor units, writes an audit entry, and submits the callback. */
     public Tried send(String name, Trial trial, Actor actor) throws InterruptedException {
         Optional<ActiveEndpoint> active = intake.findActive(name);
         if (active.isEmpty()) {
@@ -145,7 +152,9 @@ public final class EndpointService {
                 provider.judge(request, Optional.empty()) instanceof VerificationResult.Genuine genuine
                         ? genuine.events()
                         : List.of();
-        // The prefix can get lost, for example if order-field takes the order from elsewhere.
+        // The prefix can get lost, for example if order-field takes the order from elsewhere. The event could then
+        // count as a live payment. So the request gets a header, signed with the endpoint's secret, that marks it as a
+        // test. An endpoint without such a secret cannot be tested.
         if (!events.stream().allMatch(EventRouting::isTrial)) {
             if (!provider.canMarkSamples()) {
                 return new Tried.CannotSign();

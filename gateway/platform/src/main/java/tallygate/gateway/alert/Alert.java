@@ -69,7 +69,7 @@ public record Alert(String kind, String subject, Severity severity, String summa
         return withError(AlertWording.ERROR, error);
     }
 
-    /** The same under another name. */
+    /** Adds an error like {@link #withError(Sentence)}, as a fact with this name. */
     public Alert withError(String name, Sentence error) {
         return withFact(name, error.english()).withFact(AlertWording.sentenceFact(name), ErrorText.json(error));
     }
@@ -117,7 +117,7 @@ public record Alert(String kind, String subject, Severity severity, String summa
         return AlertKind.of(kind);
     }
 
-    /** Lower for a likelier cause. */
+    /** Orders the alerts of an incident: the likelier cause has the lower rank. */
     int rank() {
         return knownKind().map(AlertKind::ordinal).orElse(Integer.MAX_VALUE);
     }
@@ -127,12 +127,12 @@ public record Alert(String kind, String subject, Severity severity, String summa
         return Optional.ofNullable(facts.get(AlertWording.LAST_LOST)).map(Instant::parse);
     }
 
-    /** It counts what has happened lately, so it stays open for a while after the repair. */
+    /** Whether the alert counts what has happened lately, and so stays open for a while after the repair. */
     boolean isOfThePast() {
         return is(AlertKind.WORK_DELAY) || (is(AlertKind.GAP_FOUND) && severity != Severity.CRITICAL);
     }
 
-    /** URLs that fail only some checks reach their alert one by one, although their fault is the same. */
+    /** Whether its URLs fail only some checks. They share a fault but join one by one, so none is a new cause. */
     boolean isPartial() {
         return fact(AlertWording.REASON).equals(AlertWording.SOME_FAIL);
     }

@@ -90,7 +90,6 @@ public enum AlertKind {
     SAGA_PATROL(IncidentKind.NONE, Runbook.SAGAS, AlertProblem.SAGAS),
     SAGA_STEP_SLOW(IncidentKind.NONE, Runbook.SAGAS, AlertProblem.SAGAS);
 
-    /** A page of the runbooks. */
     public enum Runbook {
         DELIVERIES,
         BACKLOG,
@@ -153,7 +152,7 @@ public enum AlertKind {
         return minAge;
     }
 
-    /** A delay, a recovery, a stale job or a misread clock, which an outage in front of it leaves behind. */
+    /** Whether an outage can leave such an alert behind: a delay, a recovery, a stale job or a misread clock. */
     boolean followsOutage() {
         return List.of(BACKLOG_AGE, WORK_DELAY, GAP_FOUND, NO_TRAFFIC, JOB_STALE, CLOCK_SKEW, CLOCK_STOPS_WORK)
                 .contains(this);

@@ -7,14 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * Alert state shared between nodes, so that only one sends notifications. Calls may block, but do not throw on store
- * failures.
- */
+/** Alert state shared between nodes, so that only one notifies. Calls may block, but never throw on a store failure. */
 public interface AlertLedger {
     /** An alert with the time since it was raised or sent. */
     record Aged(Alert alert, Duration age) {
-        /** Whether it has lasted as long as its kind must. A rollout gets only five minutes if a node rejects webhooks. */
+        /** Whether it is old enough to open an incident. Config drift needs only 5 minutes if webhooks are rejected. */
         boolean isRipe() {
             boolean isHarmful =
                     alert.is(AlertKind.CONFIG_DRIFT) && alert.facts().containsKey(AlertWording.REASON);

@@ -75,9 +75,7 @@ public final class AlertManager implements Alerts {
                 .register(meters);
     }
 
-    /**
-     * Replaces the channels. New channels receive the active alerts; one that keeps its name does not get them again.
-     */
+    /** Replaces the channels. New channels get the active alerts; one that keeps its name does not get them again. */
     public void channels(List<AlertChannel> channels, AlertIntervals intervals) {
         gather = intervals.gather();
         nextNotifiers.set(channels.stream()
@@ -106,7 +104,7 @@ public final class AlertManager implements Alerts {
                 .toList();
     }
 
-    /** A provider's failing API is not the fault of a receiver. */
+    /** Adds the receiver's host, by which alerts are grouped. A provider's failing API is no receiver's fault. */
     private Alert withReceiver(Alert alert) {
         if (alert.subject().startsWith(Incidents.INQUIRY_ROUTES) && alert.is(AlertKind::delaysRoute)) {
             return Incidents.explainedBy(AlertKind.PROVIDER_NOT_ASKED, alert);
@@ -141,7 +139,7 @@ public final class AlertManager implements Alerts {
         }
     }
 
-    /** Keeps the undelivered money, the start of the fault, and the order that failed first, since the alert moves on to the latest. */
+    /** Carries over the undelivered money, the fault's start and the first failed order to an alert raised again. */
     private static Alert withFactsOf(Alert before, Alert alert) {
         Map<String, String> facts = new HashMap<>(alert.facts());
         for (String name : COUNTED_APART) {
@@ -166,7 +164,7 @@ public final class AlertManager implements Alerts {
         recordResolution(kind, subject, "");
     }
 
-    /** Has an alert's resolution say why it ends without a repair. Its text is that of its {@link AlertWording#REASON}. */
+    /** Makes the coming resolution say that nothing was repaired. The alert's {@code reason} selects the text. */
     public void explainEnd(Alert ending) {
         endings.put(ending.key(), ending.withFact(AlertWording.UNREPAIRED, "true"));
     }
@@ -194,11 +192,7 @@ public final class AlertManager implements Alerts {
                 .forEach(alert -> resolve(kind.code(), alert.subject()));
     }
 
-    /**
-     * Adds what is counted apart from their detector, such as the undelivered money, to the open alerts of a kind. They stay when the alerts are raised again.
-     *
-     * @param facts by the alert's subject
-     */
+    /** Adds facts that another job counts, such as undelivered money, by subject. They survive a repeated raise. */
     public void addFacts(AlertKind kind, Function<String, Map<String, String>> facts) {
         for (Alert alert : openOfKind(kind.code()).toList()) {
             Map<String, String> waiting = facts.apply(alert.subject());
@@ -210,7 +204,10 @@ public final class AlertManager implements Alerts {
         }
     }
 
-    /** The alerts of a kind that are open here, or that another node has open and people know of, also from before a restart. */
+    /**
+     * The alerts of a kind that are open on this node, plus those that any node has sent and not yet resolved, also
+     * before a restart. The latter have no facts.
+     */
     public Collection<Alert> unresolved(AlertKind kind) {
         Map<String, Alert> bySubject = new LinkedHashMap<>();
         Stream.concat(openOfKind(kind.code()), shared.stream().flatMap(ClusterAlertCoordinator::sent))
@@ -235,7 +232,7 @@ public final class AlertManager implements Alerts {
         return active;
     }
 
-    /** Sends due notifications. Call about once a second. */
+    /** Merges the alerts of all nodes, groups them into incidents and sends what is due. Call about once a second. */
     public void round() throws InterruptedException {
         takeNextChannels();
         Optional<ClusterAlertCoordinator> cluster = shared;
@@ -253,6 +250,7 @@ public final class AlertManager implements Alerts {
         Instant now = cluster.flatMap(ClusterAlertCoordinator::now).orElseGet(clock::instant);
         boolean isComplete = cluster.map(ClusterAlertCoordinator::isComplete).orElse(true);
         List<TrackedIncident> all = incidents.all();
+        // Collects the incidents that this round may change. Only the node that sends for the cluster stores them.
         Set<TrackedIncident> changed =
                 all.stream().filter(incident -> incident.endedAt().isEmpty()).collect(Collectors.toSet());
         incidents.update(
@@ -291,7 +289,7 @@ public final class AlertManager implements Alerts {
                 all.stream().anyMatch(this::isUnsent) ? OptionalLong.empty() : OptionalLong.of(nanos.getAsLong());
     }
 
-    /** Other nodes may be recording every payment while this one is without the database. */
+    /** Marks database-down as this node's own fault if it has refused no webhook: other nodes may be recording all. */
     private static Alert asOfThisNode(Alert alert) {
         return alert.is(AlertKind.DATABASE_DOWN)
                         && !alert.fact("node").isEmpty()
@@ -300,6 +298,7 @@ public final class AlertManager implements Alerts {
                 : alert;
     }
 
+    /** Replaces an alert by the parts that {@link #divide} has set for it, if there are any. */
     private Stream<Aged> partsOf(Aged whole, Instant now) {
         return parts.getOrDefault(whole.alert().key(), List.of(whole.alert())).stream()
                 .map(part -> {

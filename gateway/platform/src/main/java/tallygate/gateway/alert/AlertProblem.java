@@ -5,7 +5,7 @@ import java.util.Optional;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 
-/** The {@code problem} of a channel's JSON, the most urgent first. */
+/** A coarse category of what is wrong, most urgent first. It orders a message and is {@code problem} in its JSON. */
 public enum AlertProblem {
     DATABASE,
     NO_WEBHOOKS,
@@ -33,6 +33,7 @@ public enum AlertProblem {
             return Optional.of(DATABASE);
         }
         boolean isUp = !alert.fact(AlertWording.SUCCEEDING).isEmpty() || alert.is(AlertKind.DELIVERY_FAILING);
+        // For a failing receiver the error decides: a timeout is "late" while the shop is up, and otherwise "down".
         return alert.knownKind().map(kind -> switch (FaultCause.of(alert).type()) {
             case CLOCK -> NODE;
             case FaultCause.Type _

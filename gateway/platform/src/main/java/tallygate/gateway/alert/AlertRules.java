@@ -224,10 +224,7 @@ public final class AlertRules {
         }
     }
 
-    /**
-     * The increase of these counters within the window, by the value of a label, or for this node if the label is
-     * empty.
-     */
+    /** The increase of these counters within the window, by a label's value, or for this node if the label is empty. */
     private Map<String, Double> increases(Search counters, String label, long now) {
         Map<String, Double> bySubject = new HashMap<>();
         for (Counter counter : counters.counters()) {
@@ -238,7 +235,6 @@ public final class AlertRules {
         return bySubject;
     }
 
-    /** A counter's increase within the window. */
     private double increase(Meter.Id id, double value, long now) {
         return windows.computeIfAbsent(id.toString(), _ -> new SlidingWindow(WINDOW.toNanos()))
                 .increase(value, now);

@@ -31,7 +31,7 @@ public record AlertText(String node, Optional<URI> console, Language language, Z
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT);
     private static final Pattern INSTANT = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d{1,9})?Z");
 
-    /** How many and how urgent, on which mail rules rely, and then the outcomes. */
+    /** The subject line: the number of incidents and their urgency, on which mail rules rely, then their titles. */
     public String title(AlertMessage message) {
         boolean isRaised = !message.incidents().isEmpty();
         int raised = message.incidents().size() + message.omitted();
@@ -197,7 +197,6 @@ public record AlertText(String node, Optional<URI> console, Language language, Z
         return console.map(base -> URI.create(base.toString().replaceAll("/+$", "") + page));
     }
 
-    /** The severity in lower case. */
     static String word(Alert.Severity severity) {
         return severity.name().toLowerCase(Locale.ROOT);
     }

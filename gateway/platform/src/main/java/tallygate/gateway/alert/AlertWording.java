@@ -18,9 +18,7 @@ import tallygate.config.value.DurationText;
 import tallygate.gateway.text.AmountText;
 import tallygate.gateway.text.ErrorText;
 
-/**
- * Words an alert for people, the same way for channels and the console. The log and the API keep its English summary.
- */
+/** Words an alert for people, alike for channels and the console. The log and the API keep its English summary. */
 public record AlertWording(Language language) {
     /** The fact that holds the amounts which a route has not delivered. */
     public static final String WAITING = "waiting";

@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.Sentence;
 
-/** Decides which incidents are news to one channel, and sends them. */
+/** Sends one channel the incidents that are new, worse or over, within its hourly limit, and retries a failed send. */
 final class ChannelNotifier {
     private static final Logger log = LoggerFactory.getLogger(ChannelNotifier.class);
     private static final Duration RETRY_FIRST = Duration.ofSeconds(10);
@@ -72,7 +72,7 @@ final class ChannelNotifier {
     /**
      * Sends what is due, and returns whether a message went out.
      *
-     * @param mayResolve false while another node may know better
+     * @param mayResolve false holds back resolutions, because another node may still have the alert
      */
     boolean round(List<TrackedIncident> all, boolean mayResolve, Instant now, long nowNanos)
             throws InterruptedException {
@@ -119,7 +119,7 @@ final class ChannelNotifier {
         return true;
     }
 
-    /** @param shown the other incidents are only counted */
+    /** Builds a message that describes the {@code shown} incidents, and only counts the others. */
     private AlertMessage message(
             List<TrackedIncident> all,
             List<TrackedIncident> due,
@@ -201,6 +201,7 @@ final class ChannelNotifier {
         return due.stream().anyMatch(incident -> incident.announcedAt != null) ? due : new ArrayList<>();
     }
 
+    /** An incident is sent again if it is more severe, has a new cause or more money, or is due for a reminder. */
     private boolean isNews(TrackedIncident incident, TrackedIncident.Told told, Instant now) {
         Alert lead = incident.latest().lead();
         // These are no faults, so they get no reminder unless they have something else to say.
@@ -213,7 +214,8 @@ final class ChannelNotifier {
     }
 
     /**
-     * Only a message shows that a channel works again. Unless another just has, that is the alert about its failure.
+     * Whether the incident is severe enough for this channel. The alert about the channel's own failure is sent
+     * whatever its severity, because only a message shows that the channel works again, unless another just has.
      */
     boolean takes(Incident incident, long nowNanos) {
         return isAboutThisChannel(incident)
@@ -221,7 +223,7 @@ final class ChannelNotifier {
                 : incident.severity().compareTo(channel.minSeverity()) >= 0;
     }
 
-    /** A less severe message does not count. */
+    /** Whether the channel has got the incident at its present severity or a higher one. */
     boolean hasGot(TrackedIncident incident) {
         return incident.toldTo(channel.name())
                 .filter(told -> told.severity().compareTo(incident.latest().severity()) >= 0)
@@ -243,9 +245,7 @@ final class ChannelNotifier {
         }
     }
 
-    /**
-     * Raises the alert about this channel after three failures in a row, and resolves it once a message has arrived.
-     */
+    /** Raises the alert about this channel after three failures in a row, and resolves it once a message arrives. */
     void reportTo(Alerts alerts, List<TrackedIncident> all) {
         if (failures >= FAILURES_TO_ALERT) {
             alerts.raise(

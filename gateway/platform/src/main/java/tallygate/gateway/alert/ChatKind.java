@@ -187,10 +187,7 @@ public enum ChatKind {
         return text.substring(0, rest.position());
     }
 
-    /**
-     * The robot's error code, which tells a wrong token from a rate limit. Its message may echo
-     * the token.
-     */
+    /** The bot's error code, which tells a wrong token from a rate limit. Its message may echo the token. */
     static Sentence errorCode(byte[] response) {
         try {
             JsonNode body = PlainJson.MAPPER.readTree(response);

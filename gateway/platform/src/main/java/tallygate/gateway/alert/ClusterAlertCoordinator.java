@@ -125,17 +125,17 @@ final class ClusterAlertCoordinator {
         return all.values();
     }
 
-    /** Until the other nodes have reported, a missing alert does not prove that its cause is gone. */
+    /** False while the database is down and for a minute after it is reached. A missing alert then ends nothing. */
     boolean isComplete() {
         return cluster.isPresent() && nanos.getAsLong() - settlingSinceNanos >= SETTLE_NANOS;
     }
 
-    /** The sender's role as last read, or a database that refuses writes, which the sender will find too. */
+    /** True if this node is the sender, or finds the database read-only as the sender will: the outage is shared. */
     boolean sharesSendersView() {
         return hasRole || canOnlyRead;
     }
 
-    /** The sender tells of a database that refuses writes, but cannot store that, and may be gone when it is resolved. */
+    /** Records a read-only database's incident as sent: the sender cannot store that, and may stop before it ends. */
     void assumeTold(String channel, Instant now) {
         for (TrackedIncident one : incidents.all()) {
             if (canOnlyRead
@@ -148,6 +148,7 @@ final class ClusterAlertCoordinator {
         }
     }
 
+    /** This node sends if it has the role, or has been unable to read the database for two minutes. */
     boolean isSender() {
         return hasRole || (cluster.isEmpty() && nanos.getAsLong() - readNanos >= CUT_OFF_NANOS);
     }
@@ -167,7 +168,7 @@ final class ClusterAlertCoordinator {
         return sentAlerts.stream();
     }
 
-    /** Has the incidents stored before the next exchange. Without the database, a node knows only of active ones. */
+    /** Queues incidents to be stored before the next exchange. Without the database, only active ones are queued. */
     void keep(List<TrackedIncident> changed) {
         changed.stream()
                 .filter(incident -> incident.announcedAt != null && (cluster.isPresent() || incident.isActive()))

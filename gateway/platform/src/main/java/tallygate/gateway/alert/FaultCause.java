@@ -8,7 +8,7 @@ import tallygate.gateway.text.FormerErrors;
 import tallygate.signature.Reason;
 
 /**
- * Why an alert is open. It follows from the causes of its error, or else from its reason.
+ * Classifies why an alert is open, from its error or else its reason. An incident with a new cause is sent again.
  *
  * @param code equal for errors that one repair ends, such as {@code http-404}; empty if the alert names no cause
  */
@@ -53,7 +53,7 @@ record FaultCause(Type type, String code) {
         return new FaultCause(cause.isHttp() && !cause.isServerError() ? Type.REFUSAL : Type.ERROR, cause.code());
     }
 
-    /** Empty for somebody else's words, which are all one cause. */
+    /** The message key that the error begins with; empty for quoted foreign text, which all counts as one cause. */
     private static String leadingKey(Sentence error) {
         return error.key().isEmpty() && !error.arguments().isEmpty()
                 ? leadingKey(error.arguments().getFirst())

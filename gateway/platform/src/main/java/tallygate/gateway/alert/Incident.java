@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import tallygate.callback.Sentence;
 
 /**
- * An outcome that people are told about, at one moment.
+ * A snapshot of one problem that operators are notified of, such as "the shop is down", with all its alerts.
  *
  * @param since when its fault began, or else when its first alert opened
  * @param evidence its alerts, the likeliest cause first
@@ -20,6 +20,7 @@ public record Incident(Key key, Alert.Severity severity, Instant since, List<Ale
      */
     public record Key(IncidentKind kind, String scope, String topic) {
         static Key of(Alert alert) {
+            // Alerts with equal keys form one incident. All failing routes to one host, for example, share a key.
             AlertKind kind = alert.knownKind().orElse(AlertKind.TEST);
             IncidentKind incident = kind.incident();
             return switch (incident) {
@@ -74,7 +75,6 @@ public record Incident(Key key, Alert.Severity severity, Instant since, List<Ale
         evidence = List.copyOf(evidence);
     }
 
-    /** An incident that has only this alert. */
     public static Incident of(Alert alert, Instant since) {
         Key key = Key.of(alert);
         return new Incident(key, alert.severity(), since, List.of(alert), IncidentCount.of(key, List.of(alert)));
@@ -98,7 +98,7 @@ public record Incident(Key key, Alert.Severity severity, Instant since, List<Ale
                         .withFact(AlertWording.WAITING, count.money());
     }
 
-    /** The leading alert without what the title says. */
+    /** The leading alert without the receiver, orders and money, which the incident's title already gives. */
     public Alert advice() {
         Alert lead = lead();
         if (key.kind() == IncidentKind.NONE) {

@@ -8,10 +8,10 @@ import java.util.stream.Stream;
 import tallygate.gateway.text.AmountText;
 
 /**
- * What the alerts of an incident have counted.
+ * How many orders and how much money an incident affects. Of alerts about the same orders, only the largest counts.
  *
- * @param orders for {@link IncidentKind#NOT_RECORDED}, webhooks
- * @param isPartial there may be more
+ * @param orders the number of orders; for {@link IncidentKind#NOT_RECORDED}, of webhooks
+ * @param isPartial there may be more orders, so the number is shown as a minimum
  * @param money sums in the stored form, such as {@code 90.00 EUR, -5.00 EUR}; may be empty
  */
 public record IncidentCount(long orders, boolean isPartial, String money, String newestOrder) {
@@ -32,7 +32,7 @@ public record IncidentCount(long orders, boolean isPartial, String money, String
                 .toList();
         boolean isCounted = !largest.isEmpty() || key.kind() == IncidentKind.NOT_RECORDED;
         long sum = largest.values().stream().mapToLong(IncidentCount::number).sum();
-        // The orders whose sagas wait for a shop are mostly those whose deliveries do.
+        // Orders whose sagas wait for a shop are mostly those whose deliveries do, so only the larger number counts.
         long sagas = key.kind() == IncidentKind.NOT_DELIVERED && largest.containsKey("") ? number(largest.get("")) : 0;
         return new IncidentCount(
                 isCounted
@@ -52,7 +52,7 @@ public record IncidentCount(long orders, boolean isPartial, String money, String
                 named.isEmpty() ? "" : named.getLast());
     }
 
-    /** Is equal for alerts that count the same orders. */
+    /** A key that is equal for alerts which count the same orders. All saga alerts about deliveries share "". */
     private static String counted(IncidentKind kind, Alert alert) {
         return switch (kind) {
             case NOT_RECORDED -> alert.facts().getOrDefault("node", alert.subject());

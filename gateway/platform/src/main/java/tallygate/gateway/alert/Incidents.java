@@ -14,7 +14,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tallygate.gateway.alert.AlertLedger.Aged;
 
-/** Sorts the open alerts into incidents. Not thread-safe. */
+/**
+ * Groups the open alerts into incidents, so that one fault causes one notification. An alert is a <em>member</em> of
+ * the incident with its {@link Incident.Key}, and keeps that incident open. If an incident explains the alert, as a
+ * database outage explains a backlog, the alert is only a <em>symptom</em>. Both are evidence. Not thread-safe.
+ */
 public final class Incidents {
     /** The fact of an alert that is evidence under another. It names that alert's kind. */
     public static final String CAUSE = "cause";
@@ -44,10 +48,10 @@ public final class Incidents {
     /** A webhook may be lost this long after the last alert about its cause. */
     private static final Duration LOSS_MARGIN = Duration.ofMinutes(2);
 
-    /** The open ones, and those that have ended lately. */
+    /** The open incidents, and those that have ended lately. */
     private final List<TrackedIncident> all = new ArrayList<>();
 
-    /** By the key of each alert that does not lead, the kind of the one that does. */
+    /** By the key of each alert that is not first in its incident, the kind of the alert that is. */
     private final Map<String, String> marks = new HashMap<>();
 
     Incidents() {}
@@ -100,7 +104,7 @@ public final class Incidents {
         return alert.facts().getOrDefault(POSSIBLE_CAUSE, alert.fact(CAUSE));
     }
 
-    /** @param isComplete an alert that is not among these is known to have ended */
+    /** Regroups the alerts. {@code isComplete} says that an alert which is not among them is known to have ended. */
     void update(Collection<Aged> alerts, Instant now, Duration gather, boolean isComplete) {
         all.removeIf(incident -> incident.announcedAt == null
                 || incident.endedAt()
@@ -120,6 +124,7 @@ public final class Incidents {
                 .forEach(aged -> place(aged, now));
         open().toList().forEach(incident -> incident.update(now, isComplete));
         open().forEach(this::joinIfMigrated);
+        // An incident may be sent once a member has lasted for the gathering time, or at once if it has reopened.
         for (TrackedIncident incident : all) {
             if (incident.announcedAt == null
                     && (incident.isReopened
@@ -134,6 +139,7 @@ public final class Incidents {
         }
     }
 
+    /** Makes the alert a symptom of an incident that explains it, or else a member of its own, which it may open. */
     private void place(Aged published, Instant now) {
         List<String> named = List.of(namedCauses(published.alert()).split(" "));
         var aged = new Aged(published.alert().withoutFacts(CAUSE, POSSIBLE_CAUSE), published.age());
@@ -184,6 +190,7 @@ public final class Incidents {
                 .or(() -> Optional.of(aged.since(now)).filter(_ -> alert.is(AlertKind.ENDPOINT_REFUSES_EVERYTHING)))
                 .map(lost -> lost.isBefore(incident.causeSeenAt.plus(LOSS_MARGIN)))
                 .orElse(isRecent && alert.is(AlertKind::followsOutage));
+        // An alert about the past, such as a mean delay, does not prolong its own incident unless it has been sent.
         if (incident.keys.contains(its)) {
             return alert.isOfThePast()
                     && isFromItsTime
@@ -200,13 +207,17 @@ public final class Incidents {
         if (incident.key.kind() == IncidentKind.NOT_RECORDED) {
             return alert.is(AlertKind::followsOutage) && isFromItsTime;
         }
+        // An incident of the whole installation explains alerts of its kind about the routes or endpoints it names.
         return incident.key.scope().isEmpty()
                 && incident.key.kind() == its.kind()
                 && alert.places().stream().anyMatch(incident::concerns)
                 && (incident.isActive() || isFromItsTime);
     }
 
-    /** Two nodes that had no database have each stored the outage, and the later one is dropped. */
+    /**
+     * Replaces the incidents by the stored ones, and returns the duplicates to delete. Two nodes that had no database
+     * have each stored the outage, and the later incident is dropped.
+     */
     List<TrackedIncident> replaceAll(List<TrackedIncident> oldestFirst) {
         all.clear();
         List<TrackedIncident> duplicates = new ArrayList<>();

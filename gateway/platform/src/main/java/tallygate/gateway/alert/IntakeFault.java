@@ -3,8 +3,9 @@ package tallygate.gateway.alert;
 import java.time.Duration;
 
 /**
- * Decides from a node's counts of responses, read every few seconds, whether it fails to store webhooks: all of them,
- * or a large share while others succeed. Not thread-safe.
+ * Decides from a node's counts of responses, read every few seconds, whether it fails to store webhooks. A total fault
+ * is three readings in a row with refusals (503) and no success. A partial fault has lasted 30 s, refuses a tenth or
+ * more of the webhooks, and has relapsed four times: refused again after a success. Not thread-safe.
  */
 final class IntakeFault {
     private static final int FAILED_READINGS_MIN = 3;

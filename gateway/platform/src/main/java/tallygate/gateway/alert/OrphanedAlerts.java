@@ -57,7 +57,7 @@ final class OrphanedAlerts {
         }
     }
 
-    /** The orphans that no longer count as open. */
+    /** The orphans (alerts of stopped nodes) to delete: raised again, expired, or short-lived and never sent. */
     List<Alert> ended(AlertLedger.ClusterState cluster, Predicate<Alert> isSent, long nowNanos) {
         Set<String> orphans = keys(cluster.orphans());
         Set<String> live = keys(cluster.active());
@@ -80,7 +80,7 @@ final class OrphanedAlerts {
         return ended;
     }
 
-    /** A capped day is not repaired by reconciling another. */
+    /** Whether this node has seen the cause end. For {@code discrepancies-capped}, the same day must be resolved. */
     private boolean isResolved(Alert alert) {
         boolean isOfOneDay = alert.kind().equals(AlertKind.DISCREPANCIES_CAPPED.code());
         return resolvedNanos.keySet().stream()

@@ -24,8 +24,9 @@ import tallygate.gateway.alert.AlertLedger.Aged;
 import tallygate.gateway.text.FormerErrors;
 
 /**
- * The life of one incident, from its first alert to its end. The fields are stored as JSON, so their names are a stored
- * format. Times are the database's. Not thread-safe.
+ * The state of one incident, and what each channel has been told of it. The incident ends after a quiet time without an
+ * alert: 30 minutes if it has reopened, else 5, or none for kind {@code NONE}. The fields are stored as JSON, so their
+ * names are a stored format. Times are the database's. Not thread-safe.
  */
 public final class TrackedIncident {
     static final Duration QUIET = Duration.ofMinutes(5);
@@ -67,7 +68,7 @@ public final class TrackedIncident {
     final Set<String> places = new TreeSet<>();
     final Map<String, Told> told = new TreeMap<>();
 
-    /** Since when each cause has led without a break. */
+    /** For each cause that the first-ranked alerts name, since when they have named it without a break. */
     private final Map<String, Instant> causes = new TreeMap<>();
 
     /** By a hash of an order, or of an alert and a fact in {@link #GROWING}, the highest value so far. */
@@ -104,7 +105,7 @@ public final class TrackedIncident {
         keys.add(key);
     }
 
-    /** One that is over, and that no channel has got. */
+    /** Creates an incident that is already over, and that no channel has got. */
     public static TrackedIncident ended(Incident incident, Instant until) {
         var ended = new TrackedIncident(incident, incident.since());
         ended.places.addAll(incident.lead().places());
@@ -114,11 +115,7 @@ public final class TrackedIncident {
         return ended;
     }
 
-    /**
-     * Takes in the alerts of a round.
-     *
-     * @param isComplete a missing alert is known to have ended
-     */
+    /** Takes in the alerts of a round. Only with {@code isComplete} is a missing alert known to have ended. */
     void update(Instant now, boolean isComplete) {
         if (members.isEmpty()) {
             causes.clear();
@@ -163,7 +160,7 @@ public final class TrackedIncident {
         }
     }
 
-    /** Also if the clock has gone back by that much. */
+    /** Whether this time has passed since then, or the clock has gone back by that much. */
     static boolean hasPassed(Duration time, Instant since, Instant now) {
         return Duration.between(since, now).abs().compareTo(time) >= 0;
     }
@@ -177,6 +174,7 @@ public final class TrackedIncident {
         return code.isEmpty() || alert.is(AlertKind.GAP_FOUND) ? Stream.empty() : Stream.of(code);
     }
 
+    /** Whether the alert names a new order or a higher count. Channels hear of that at most once an hour. */
     private boolean isFurtherMoney(Alert alert) {
         if (seen.size() > REMEMBERED_MAX) {
             seen.clear();
@@ -212,13 +210,13 @@ public final class TrackedIncident {
                         cause -> !isKnown(cause.getKey(), before.causes()) && hasPassed(QUIET, cause.getValue(), now));
     }
 
-    /** A fault that 0.12.0 has told by a hash of its text may go on under any code for another fault. */
+    /** Version 0.12.0 stored some causes as a hash of their text. Such a hash stands for any unclassified cause. */
     private static boolean isKnown(String cause, Set<String> known) {
         return known.contains(cause)
                 || (new Cause(cause).isOther() && known.stream().map(Cause::new).anyMatch(FormerErrors::isHashed));
     }
 
-    /** As it is to be sent to a channel: led by an alert with a cause that is new to it, if there is one. */
+    /** The incident as a channel is to get it: led by an alert whose cause is new to the channel, if there is one. */
     Incident messageFor(String channel) {
         Set<String> known = toldTo(channel).map(Told::causes).orElse(Set.of());
         List<Alert> alerts = new ArrayList<>(evidence);
@@ -270,14 +268,14 @@ public final class TrackedIncident {
         return !members.isEmpty();
     }
 
-    /** With all the alerts of the latest round in which it was active. */
+    /** The incident with all the alerts of the latest round in which it was active. */
     Incident latest() {
         return evidence.isEmpty()
                 ? latest
                 : new Incident(key, latest.severity(), latest.since(), evidence, latest.count());
     }
 
-    /** As it was when it was most severe, with its deepest cause and the most orders. */
+    /** The incident as it was when it was most severe, with its deepest cause and the most orders. */
     public Incident worst() {
         return worst;
     }

@@ -17,7 +17,9 @@ import tallygate.signature.HashAlgorithm;
 
 /**
  * The audit log's hash chain. Each digest covers its row and the previous digest, so changing, removing or inserting a
- * row invalidates all later ones. The latest digest is anchored hourly.
+ * row invalidates all later ones. Rows are written unchained, and {@link #seal} chains them afterwards. The latest
+ * digest, the <em>head</em>, is copied hourly to {@code audit_head} and to a file. {@link #unexplained} also finds
+ * tasks whose status no attempt or audit row explains.
  */
 public final class AuditChainStore {
     private static final byte[] ORIGIN = new byte[32];
@@ -61,7 +63,10 @@ public final class AuditChainStore {
     private static final String COUNT_UNCHAINED =
             "SELECT COUNT(*) FROM (SELECT 1 AS one FROM audit_log WHERE chain_seq IS NULL LIMIT 10000) some";
 
-    /** Ignored events have this status too, and accumulate. So of older tasks, only those that had failed are read. */
+    /**
+     * Tasks that were resolved or cancelled without an audit row. Ignored events have this status too, and accumulate.
+     * So of tasks older than a week, only those that had failed are read.
+     */
     private static final String SETTLED_WITHOUT_AUDIT = """
         SELECT t.id, 'compensated' AS finding
           FROM (SELECT id FROM async_task
@@ -121,7 +126,12 @@ public final class AuditChainStore {
     /** Where the chain is broken. */
     public record Break(long chainSeq, String what) {}
 
-    /** The result of a verification. Rows of the last few seconds are normally not chained yet. */
+    /**
+     * The result of a verification. Rows of the last few seconds are normally not chained yet.
+     *
+     * @param sealed the rows that were verified before any break
+     * @param unsealed the rows that are not chained yet, counted up to 10,000
+     */
     public record Verdict(long sealed, long unsealed, Optional<Break> firstBreak) {}
 
     /**

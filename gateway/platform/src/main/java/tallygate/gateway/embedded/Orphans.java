@@ -9,7 +9,11 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds servers left running by a previous gateway. The caller must hold the data directory lock. */
+/**
+ * Stops the database servers that a previous gateway has left running on the data directory. It waits 5 seconds for
+ * each, then asks it to terminate, and kills it after 30 more. The caller must hold the data directory lock, so that no
+ * such server belongs to a running gateway.
+ */
 final class Orphans {
     private static final Logger log = LoggerFactory.getLogger(Orphans.class);
     /** The supervisor of a dead gateway is already stopping its server. */

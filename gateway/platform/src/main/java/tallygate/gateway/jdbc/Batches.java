@@ -30,7 +30,7 @@ public final class Batches {
         }
     }
 
-    /** The same, collecting the rows. */
+    /** Runs a query as {@link #forEach} does, and collects the rows. */
     public static <T> List<T> list(
             JdbcSession session, MultiRowSql sql, Collection<?> keys, Row.Mapper<T> mapper, Object... leading)
             throws SQLException {
@@ -39,7 +39,7 @@ public final class Batches {
         return found;
     }
 
-    /** The same for an update or delete. Returns the number of affected rows. */
+    /** Runs an update or delete whose last parameters are an IN list. Returns the number of affected rows. */
     public static int updateAll(JdbcSession session, MultiRowSql sql, Collection<?> keys, @Nullable Object... leading)
             throws SQLException {
         int affected = 0;
@@ -49,7 +49,7 @@ public final class Batches {
         return affected;
     }
 
-    /** Splits into parts of the sizes that {@link MultiRowSql} has, by repeating the last item. */
+    /** Splits into parts of at most 256, each padded to a power of two: a, b, c becomes a, b, c, c. */
     public static <T> List<List<T>> parts(Collection<T> items) {
         return parts(items, MultiRowSql.MAX);
     }
@@ -71,7 +71,7 @@ public final class Batches {
         return session.prepare(sql.exactly(part.size()), leading).addAll(part.toArray());
     }
 
-    /** Returns the number of affected rows. */
+    /** Binds each item once, without padding, as an insert needs. Returns the number of affected rows. */
     public static <T> int update(JdbcSession session, MultiRowSql sql, List<T> items, Binder<T> binder)
             throws SQLException {
         int affected = 0;

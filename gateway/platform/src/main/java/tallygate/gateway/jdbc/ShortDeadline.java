@@ -7,9 +7,10 @@ import java.util.function.LongSupplier;
 import tallygate.gateway.runtime.StoreException;
 
 /**
- * The pool with the writers' deadline, for a thread that the rest of a node waits for. A silent connection is given up
- * early. A slow database looks the same, so each timeout doubles the deadline, up to the pool's own. It is short again
- * after a minute without a slow call. Thread-safe.
+ * Runs statements on the pool with a short timeout, for a thread that the rest of a node waits for, so that a silent
+ * connection is given up early. The timeout is that of the webhook inserts, but at least 2 seconds. A slow database
+ * looks like a silent connection, so each expiry doubles the timeout, up to the pool's own. It is short again after a
+ * minute without a slow call. Thread-safe.
  */
 public final class ShortDeadline implements Transactor {
     /** Above the lock wait timeout, so that a lock is not taken for a lost connection. */

@@ -8,8 +8,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * Lets polling jobs rest while the node is idle. It stops being idle when any job is woken or {@link #keepAwake} is
- * called, and all pollers then run at once.
+ * Lets polling jobs run less often while the node is idle, which saves database queries. The node is awake for the time
+ * given to {@link #keepAwake}, and for three seconds after any job is woken. When an idle node wakes up, all pollers
+ * run at once.
  */
 public final class IdleBackoff implements JobRunner {
     private static final Duration AFTER_WAKE_UP = Duration.ofSeconds(3);
@@ -60,7 +61,10 @@ public final class IdleBackoff implements JobRunner {
         keepAwake(AFTER_WAKE_UP);
     }
 
-    /** The next run of a job whose last run began on an idle node, and so saw the result of all earlier work. */
+    /**
+     * Stretches a poller's delay to its rest time, unless it has failed or has a backlog. Call only for a run that
+     * began on an idle node, because only that run saw the result of all earlier work.
+     */
     NextRun whileIdle(String job, NextRun wanted) {
         Rest rest = rests.get(job);
         return rest != null

@@ -21,7 +21,7 @@ public final class FormerErrors {
     private static final String EARLY = "too early";
     private static final String WAIT_HEADER = "the order does not exist yet: HTTP";
 
-    /** The first that fits gives an error its own cause. */
+    /** The known error texts. The first that fits decides the error's cause. */
     private static final List<Form> FORMS = List.of(
             quoting(Cause.PERMANENT, "permanent: ", "outcome.permanent"),
             beginning(Cause.RATE_LIMITED, "HTTP 429"),
@@ -123,6 +123,7 @@ public final class FormerErrors {
         return SentenceJson.plain(error, Cause.NONE, quoted(error));
     }
 
+    /** The causes that the text mentions anywhere, such as an HTTP status. An unknown fault gets a hash. */
     private static List<Cause> quoted(String error) {
         List<Cause> causes = new ArrayList<>();
         if (error.contains(EARLY) || error.contains(WAIT_HEADER)) {
@@ -166,7 +167,7 @@ public final class FormerErrors {
                 .orElse(hold.key());
     }
 
-    /** An SQL condition that the column's text has this cause of its own; null if the column is. */
+    /** An SQL condition that the column's text is a known form of this cause; NULL if the column is NULL. */
     public static String condition(String column, Cause cause) {
         return FORMS.stream()
                 .filter(form -> form.cause().equals(cause))
@@ -176,7 +177,10 @@ public final class FormerErrors {
                 .orElse("FALSE");
     }
 
-    /** An SQL condition for the one wording of {@link Cause#TOO_EARLY} that a result sent afterwards never had. */
+    /**
+     * An SQL condition for the wording of {@link Cause#TOO_EARLY} that only an HTTP response gave, never a result that
+     * was sent afterwards.
+     */
     public static String isWaitHeader(String column) {
         return beginning(Cause.TOO_EARLY, WAIT_HEADER).condition(column);
     }

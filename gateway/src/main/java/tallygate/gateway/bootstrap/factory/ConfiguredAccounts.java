@@ -88,7 +88,7 @@ public final class ConfiguredAccounts {
         return askable(config.get().endpoints());
     }
 
-    /** Those of them that feed a saga definition. */
+    /** The accounts that can be asked whether an order is paid, and whose payments go to this saga definition. */
     public AskableAccounts askableForSaga(String saga) {
         return askable(config.get().endpointsOfSaga(saga));
     }
@@ -110,7 +110,7 @@ public final class ConfiguredAccounts {
                         .isPresent();
     }
 
-    /** Of every account that has an endpoint. */
+    /** For every account with an endpoint, how far it is reconciled and how its lost webhooks are found. */
     public List<Coverage> coverage(ReportStore store, List<MerchantProofStore.Proof> failedProofs) {
         return new LostWebhooksFactory(config.get(), bindings.get(), failedProofs)
                 .ofAccounts().stream()
@@ -132,6 +132,7 @@ public final class ConfiguredAccounts {
                 .findFirst();
     }
 
+    /** The accounts whose statements are downloaded automatically, each with its source and schedule. */
     public List<StatementFetcher.Feed> feeds() {
         List<StatementFetcher.Feed> feeds = new ArrayList<>();
         for (StatementConfig statement : config.get().statements().values()) {
@@ -179,6 +180,7 @@ public final class ConfiguredAccounts {
                 .findFirst();
     }
 
+    /** The endpoint's settings that decide whether an entry can reach a receiver; empty if it is not bound. */
     Optional<StuckEntries.Endpoint> settings(String name) {
         GatewayConfig current = config.get();
         return current.endpoints().stream()
@@ -284,7 +286,7 @@ public final class ConfiguredAccounts {
                 reading.charset());
     }
 
-    /** Without those of test endpoints, so that UnionPay's test merchants are still set aside. */
+    /** The endpoints' merchant ids, except those of test endpoints: UnionPay's test merchants must stay set aside. */
     private List<String> merchantIds(List<Account.Target> endpoints) {
         return endpoints.stream()
                 .flatMap(target -> bindings.get().provider(target.endpoint()).stream())

@@ -22,7 +22,10 @@ import tallygate.gateway.payment.PaymentIds;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.signature.RawRequest;
 
-/** Follows the current configuration, so a reload applies from the next booking. */
+/**
+ * Answers booking's questions from the configuration: which route gets an entry now, and which other accounts may see
+ * the same payment. A reload applies from the next booking.
+ */
 public final class ConfiguredBookingContext implements BookingContext {
     private final Supplier<GatewayConfig> config;
     private final Function<String, Optional<BoundProvider>> providers;
@@ -117,6 +120,11 @@ public final class ConfiguredBookingContext implements BookingContext {
                                 .map(DatabaseProbeConfig::after)));
     }
 
+    /**
+     * The route that now stands for one on which the event's payment had a task. That is the same route while an
+     * endpoint of the account feeds it. Otherwise a main route is replaced by the endpoint's present one, and an
+     * additional route by none.
+     */
     private static Optional<String> presentName(
             List<EndpointConfig> endpoints, PaymentTask.Event event, String route, boolean isMain) {
         EndpointConfig closest = null;

@@ -38,7 +38,10 @@ import tallygate.gateway.task.routing.Sandboxes;
 
 /** Builds endpoints and ingest limits from the configuration. */
 public final class EndpointFactory {
-    /** Of the providers whose payments can be recovered, those known to send all webhooks to the account's present URL. */
+    /**
+     * Providers known to send all webhooks to the account's present URL. With any other, an order may keep the URL that
+     * it was created with. Only providers whose payments can be recovered are listed.
+     */
     private static final Set<String> URL_PER_ACCOUNT = Set.of(
             "adyen", "app-store", "gmo-pg", "gocardless", "mollie", "paypal", "razorpay", "square", "stripe", "toss");
 
@@ -53,6 +56,7 @@ public final class EndpointFactory {
                 endpoints.add(endpoint(config, endpoint, bound));
             }
         }
+        // These Via marks let the intake recognise a webhook that this gateway has forwarded back to itself.
         Set<String> ownMarks = config.routes().values().stream()
                 .filter(RouteConfig::sendsOriginal)
                 .map(route -> DeliveryMark.of(((HttpHandlerConfig) route.handler()).url()))
@@ -91,6 +95,7 @@ public final class EndpointFactory {
                 .toList();
     }
 
+    /** Creates the tasks of operators' adjustments, with each endpoint's account and routes as configured now. */
     public static AdjustmentTasks adjustments(Supplier<GatewayConfig> configuration, Supplier<TaskId> newIds) {
         return new AdjustmentTasks(
                 name -> {
@@ -141,6 +146,7 @@ public final class EndpointFactory {
                                 route -> route.handler() instanceof SagaHandlerConfig && endpoint.feeds(route.name())));
     }
 
+    /** Whether only {@code environment: test} shows that the events are tests, since the provider marks none. */
     public static boolean isSandbox(EndpointConfig endpoint) {
         return isTest(endpoint) && Sandboxes.PROVIDERS.contains(endpoint.provider());
     }

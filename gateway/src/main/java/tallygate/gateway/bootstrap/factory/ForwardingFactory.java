@@ -36,7 +36,12 @@ import tallygate.gateway.worker.policy.WorkRoute;
 import tallygate.signature.SigningKey;
 import tallygate.signature.UnusableKeyException;
 
-/** Adds {@link DoubtedSuccesses} to the HTTP routes, and {@link ForwardingHandler} under {@code format: original}. */
+/**
+ * Wraps the handlers of HTTP routes, because a shop's 2xx does not always mean success. On every such route,
+ * {@link DoubtedSuccesses} reports a response of an unusual form. A route with {@code format: original} also gets
+ * {@link ForwardingHandler}, which renews aged signatures, and {@link LateStateHandler}, which resends the newest state
+ * after a late event. If it accepts any 2xx, {@link RefusalWatch} detects a 2xx that is a refusal.
+ */
 public final class ForwardingFactory {
     private ForwardingFactory() {}
 
@@ -96,21 +101,25 @@ public final class ForwardingFactory {
                 .toList();
     }
 
-    /** Statuses that the route names itself are taken at their word. */
+    /** False if the route names its statuses itself. They are then trusted, and never tested for being a refusal. */
     private static boolean acceptsAny2xx(HttpHandlerConfig http) {
         return IntStream.range(200, 300).allMatch(http.success().status()::contains)
                 && http.alreadyDone().isEmpty();
     }
 
     /**
-     * Whether the route retries a 204 to a Stripe event if a wrong signature gets it too. A route that accepts even
-     * error pages accepts any 204.
+     * Whether the route tests a 204 to a Stripe event, with which WooCommerce refuses a signature. If a wrong signature
+     * gets 204 too, the delivery is retried. A route that accepts even error pages accepts any 204.
      */
     public static boolean doubts204(HttpHandlerConfig http) {
         return acceptsAny2xx(http) && !http.success().acceptsPages();
     }
 
-    /** A script that verifies nothing, and has so far accepted without a body, would get each payment again and again. */
+    /**
+     * True spares a 204 the test with a wrong signature: the shop is no WooCommerce ({@code wc-api}), and has so far
+     * accepted without a body. A script that verifies nothing would fail the test, and get each payment again and
+     * again.
+     */
     private static boolean mayAcceptWith204(String route, HttpHandlerConfig http, ResponseForms forms) {
         return http.success().htmlPage().isEmpty()
                 && !http.url().toString().contains("wc-api")

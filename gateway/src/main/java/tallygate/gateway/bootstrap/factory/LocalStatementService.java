@@ -45,7 +45,11 @@ final class LocalStatementService implements StatementService {
     private final StatementJobs jobs;
     private final Map<String, Saved> previews = new ConcurrentHashMap<>();
 
-    /** @param files with their names */
+    /**
+     * An upload on disk.
+     *
+     * @param files each saved file with the name under which it was uploaded
+     */
     private record Saved(Path folder, Map<Path, String> files, Upload upload) {
         Saved confirmed(Optional<Period> period, String importedBy) {
             Optional<Period> days = files.size() == 1 ? period.or(upload::period) : period;
@@ -136,6 +140,10 @@ final class LocalStatementService implements StatementService {
         }
     }
 
+    /**
+     * Starts a job that reads the files, and imports and reconciles them as far as the step asks. A preview keeps the
+     * files for {@link #confirm}; every other outcome deletes them.
+     */
     private StatementJob start(Account account, Saved saved, Step step) {
         Optional<Period> requested = saved.upload().period();
         return jobs.start(account.source(), requested, job -> {
@@ -172,7 +180,10 @@ final class LocalStatementService implements StatementService {
         });
     }
 
-    /** For the days of the confirmed period that have no file of this kind, if the upload has the kind. */
+    /**
+     * Records each day of the confirmed period that has no file as a day without movements. This applies to one kind of
+     * statement, the account's own or its fund bill, and only if the upload has a file of that kind.
+     */
     private void importEmptyDays(Account kind, StatementJob job, Upload upload) {
         String format = kind.format().code();
         if (job.imported().stream()

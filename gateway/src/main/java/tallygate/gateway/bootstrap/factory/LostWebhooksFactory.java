@@ -19,12 +19,18 @@ import tallygate.gateway.reconcile.books.LostWebhooks.OpenOrders;
 import tallygate.gateway.reconcile.books.LostWebhooks.StatementRows;
 import tallygate.gateway.reconcile.recovery.MerchantProofStore;
 
-/** Reads from a configuration how lost webhooks are found. One endpoint's API keys serve its whole account. */
+/**
+ * Works out from the configuration how an account's lost webhook would be found: by the provider's event list, by
+ * queries about open orders, or by statements. The console and the checklist show the result, which starts no recovery
+ * itself. One endpoint's API keys serve its whole account.
+ */
 public final class LostWebhooksFactory {
     private final GatewayConfig config;
     private final EndpointBindings bindings;
     private final ConfiguredAccounts accounts;
     private final AskableAccounts askable;
+
+    /** The accounts whose queries have failed to find an order that is known to be paid. */
     private final Set<String> unseen;
 
     /** For a command that has no database. */
@@ -59,7 +65,7 @@ public final class LostWebhooksFactory {
                 .toList();
     }
 
-    /** That of its endpoint with the fewest queries about open orders. It must have an endpoint. */
+    /** The result for the account's worst endpoint, by its queries about open orders. It must have an endpoint. */
     public LostWebhooks ofAccount(String account) {
         return endpointsOf(account)
                 .map(this::of)
@@ -101,7 +107,10 @@ public final class LostWebhooksFactory {
         return isAskedForACheckout(endpoint) ? OpenOrders.CHECKOUTS : OpenOrders.REPORTED;
     }
 
-    /** A saga that too many accounts feed asks none of them, unless the shop names one. */
+    /**
+     * Whether a saga that awaits a payment asks this account about its order. A saga that more than three accounts feed
+     * asks none of them, unless the shop names one.
+     */
     private boolean isAskedForACheckout(EndpointConfig endpoint) {
         return config.sagas().definitions().values().stream()
                 .filter(SagaConfig::awaitsPayment)

@@ -136,7 +136,10 @@ public final class RoutingWarnings {
                 && routes.stream().anyMatch(route -> endpoint.feeds(route.name()) && !isLog.test(route));
     }
 
-    /** A checkout's route hands money to the saga, which passes none of it on to the shop. */
+    /**
+     * A warning if the endpoint feeds a saga that awaits payments, and no other route takes its refunds. The saga
+     * passes no money on, so the shop would never hear of a refund or dispute.
+     */
     static Optional<String> unheardRefunds(EndpointConfig endpoint, GatewayConfig config) {
         List<RouteConfig> routes = config.routes().values().stream()
                 .filter(route -> endpoint.feeds(route.name()))
@@ -165,8 +168,9 @@ public final class RoutingWarnings {
     }
 
     /**
-     * Most definitions name only the types that concern money. Another type is therefore wrong only if it is one slip
-     * away from a named one, or if every provider of the route has a complete definition that does not match it.
+     * A warning if a route's {@code events} names a type that is probably misspelt. Most definitions list only the
+     * types that concern money. Another type is therefore wrong only if it is one typing slip away from a listed one,
+     * or if every provider of the route has a complete definition that does not match it.
      */
     private static Optional<String> unknownType(String type, List<String> names, Providers providers) {
         List<String> patterns = names.stream()
@@ -214,6 +218,7 @@ public final class RoutingWarnings {
                 : Optional.empty();
     }
 
+    /** The warnings about one route's {@code events}, {@code select} and {@code body}, for one of its providers. */
     private static List<String> about(RouteConfig route, String provider, SagasConfig sagas, Providers providers) {
         List<String> texts = new ArrayList<>();
         List<String> included = route.events().stream()

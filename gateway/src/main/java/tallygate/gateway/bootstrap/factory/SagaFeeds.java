@@ -19,8 +19,11 @@ import tallygate.gateway.saga.sql.SagaPaymentStore.Link;
 import tallygate.gateway.saga.sql.SagaPaymentStore.Recipient;
 
 /**
- * Which accounts pay the sagas of which definitions. A saga keeps the accounts that fed it when it started, so pointing
- * a route at another definition strands no cart. An account that never fed a definition pays none of its sagas.
+ * Decides which saga definitions get an account's payments. A <em>link</em> says that an account pays the sagas of a
+ * definition, and a definition's <em>feed</em> lists the routes through which its payments come. Links that leave the
+ * configuration are remembered with their end. Example: a route moves from definition A to B at noon. A saga of A that
+ * has waited since 11:00 still gets the account's payment. An account that never fed a definition pays none of its
+ * sagas.
  */
 public final class SagaFeeds {
     private final GatewayConfig config;
@@ -96,7 +99,8 @@ public final class SagaFeeds {
     }
 
     /**
-     * The shop may go on starting a definition after its route has moved. No other account can be meant to pay those.
+     * Whether no account has fed the definition after this one. The shop may go on starting the definition after its
+     * route has moved, and no other account can be meant to pay those sagas, so this one pays the later ones too.
      */
     private boolean wasLast(Recipient former) {
         return configured.stream().noneMatch(link -> link.sagaType().equals(former.sagaType()))

@@ -19,13 +19,13 @@ import tallygate.config.RouteConfig;
 import tallygate.gateway.local.DatabaseBalanceProbe;
 import tallygate.gateway.local.ShopQuery;
 
-/** Builds the probes that can ask a shop for balances. */
+/** Builds a route's balance probe, which asks the shop by HTTP or SQL how much it has booked for an order. */
 public final class ShopProbes {
     private static final int BATCH = 100;
 
     private ShopProbes() {}
 
-    /** Is equal for the routes whose probes read the same books. Empty if the route's cannot ask for balances. */
+    /** A key that is equal for routes whose probes read the same shop data; empty without a balance probe. */
     public static Optional<String> digest(RouteConfig route) {
         return route.dispatch()
                 .probe()
@@ -46,7 +46,7 @@ public final class ShopProbes {
                 .orElse(BATCH);
     }
 
-    /** The route, and those that share its books. */
+    /** The names of this route and of all others whose probes read the same shop data. */
     public static SortedSet<String> sharing(GatewayConfig config, RouteConfig route) {
         Optional<String> digest = digest(route);
         return config.routes().values().stream()
@@ -57,7 +57,7 @@ public final class ShopProbes {
     }
 
     /**
-     * The caller closes it.
+     * Opens the route's balance probe, if it has one. The caller closes it.
      *
      * @param withEmbeddedSchema completes a database that has no URL
      * @throws IllegalArgumentException if no driver takes the database's URL

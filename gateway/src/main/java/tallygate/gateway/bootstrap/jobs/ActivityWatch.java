@@ -16,7 +16,11 @@ import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.selection.StuckEntriesJob;
 
-/** Looks at the database with one statement on behalf of all pollers, which rest until it or this node has work. */
+/**
+ * Keeps an idle node from polling the database with many jobs. Those jobs rest, and this class polls for all of them
+ * with one statement, twice a second. Unfinished work or a new audit row, as after an operator's action, wakes them
+ * through {@link IdleBackoff}.
+ */
 public final class ActivityWatch implements AutoCloseable {
     /** How long the work of another node, an operator or the shop's own INSERT can wait on an idle node. */
     private static final Duration INTERVAL = Duration.ofMillis(500);
@@ -49,7 +53,7 @@ public final class ActivityWatch implements AutoCloseable {
 
     private static final Rest COVERED_REST = new Rest(Duration.ofMillis(150), Duration.ofMinutes(2));
 
-    /** These also have work that it does not show. */
+    /** These jobs also have work that the statement does not show, so they keep running at a slower pace. */
     private static final Map<String, Rest> SLOWED = Map.ofEntries(
             Map.entry("ledger-history", new Rest(Duration.ofSeconds(1), Duration.ofMinutes(1))),
             Map.entry("ledger-check", new Rest(LedgerMonitor.INTERVAL, Duration.ofMinutes(1))),

@@ -21,7 +21,10 @@ import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.intake.HandOver;
 
-/** The ledger's threads on one node.  */
+/**
+ * Starts and stops a node's booking jobs: booking new events, booking those found due in the database, entering the
+ * tasks of earlier versions into the ledger, and checking the ledger.
+ */
 public final class BookingJobs {
     private static final Logger log = LoggerFactory.getLogger(BookingJobs.class);
     private static final Duration RETRY_DELAY = Duration.ofMillis(250);

@@ -20,8 +20,9 @@ import tallygate.gateway.task.intake.WebhookHistory;
 import tallygate.gateway.task.work.LaneStore;
 
 /**
- * Stores recovered events for {@link MissedWebhookAlerts}, and raises {@code gap-found} as critical if no webhook has
- * arrived since they were due. {@link IntakeAlertsJob} ends it.
+ * Raises {@code gap-found} as critical when an account's webhooks have stopped altogether: events had to be recovered
+ * from the provider, and no webhook has arrived since they happened. {@link IntakeAlertsJob} ends the alert at the next
+ * webhook. Recovered events are also stored for {@link MissedWebhookAlerts}, which warns of partial losses.
  */
 final class GapAlert {
     private static final int RECOVERIES_TO_ALERT = 3;
@@ -48,6 +49,7 @@ final class GapAlert {
         this.alerts = alerts;
     }
 
+    /** Takes the result of comparing the provider's event list with the stored events. One lost event can alert. */
     void check(Account.Target target, GapCheck.Checked.Complete checked) {
         String endpoint = target.endpoint();
         Optional<String> account = Silence.accountOf(config.get(), endpoint);
@@ -73,7 +75,7 @@ final class GapAlert {
         }
     }
 
-    /** Hears of payments that queries about open orders have recovered. */
+    /** Takes payments that queries about open orders have recovered. Three without a webhook between them alert. */
     void countRecovered(String account, String endpoint, int orders, List<MissedWebhook> payments) {
         if (config.get().endpoints().stream().anyMatch(one -> one.name().equals(endpoint) && isPaused(one.route()))) {
             return;
@@ -90,7 +92,8 @@ final class GapAlert {
     }
 
     /**
-     * The last events of an outage are recovered after its end, and must not pass for a new, partial loss.
+     * Stores recovered events. Those from before the first webhook after the last outage are assigned to that outage:
+     * its last events are recovered after its end, and must not pass for a new, partial loss.
      *
      * @return when the account's last webhook arrived
      */

@@ -28,8 +28,10 @@ import tallygate.gateway.task.intake.MissedWebhookStore;
 import tallygate.gateway.task.intake.WebhookHistory;
 
 /**
- * Keeps the alerts about webhooks that do not get in in line with the database. Every node takes over those that have
- * been sent, so they outlast the node that raised them. While nothing is wrong, it only counts the latest webhooks, once a minute.
+ * Raises and resolves the alerts about webhooks that are rejected, missing, lost from the database, or blocked by an
+ * untrusted proxy. Each run judges the open alerts anew by what the database holds. Every node takes over those that
+ * have been sent, so they outlast the node that raised them. While nothing is wrong, the job only counts the latest
+ * webhooks, once a minute.
  */
 public final class IntakeAlertsJob {
     public static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -41,7 +43,7 @@ public final class IntakeAlertsJob {
     /** Time for a webhook to show that another way in works. */
     private static final Duration PROXY_GRACE = Duration.ofMinutes(1);
 
-    /** Once one has, the alert waits this long, so that it does not return between two webhooks. */
+    /** Once a webhook has got in, the proxy alert waits this long, so that it does not return between two webhooks. */
     private static final Duration PROXY_REST = Duration.ofMinutes(30);
 
     private final AlertManager alerts;
@@ -120,7 +122,7 @@ public final class IntakeAlertsJob {
         return bySubject.values();
     }
 
-    /** With the other nodes' copies, since one of them may know of a further loss. */
+    /** The open {@code webhooks-lost} alerts with all nodes' copies, since one node may know of a further loss. */
     private List<Alert> losses() {
         List<Alert> losses = new ArrayList<>(unresolved(AlertKind.WEBHOOKS_LOST));
         if (!losses.isEmpty()) {
@@ -139,6 +141,7 @@ public final class IntakeAlertsJob {
         return new Alert(kind, alert.subject(), alert.severity(), alert.summary(), facts);
     }
 
+    /** Updates {@code webhooks-rejected} and {@code gap-found}, both its warning and its critical form. */
     private void updateMissed(Instant now) {
         List<Alert> warned = Stream.concat(
                         unresolved(AlertKind.WEBHOOKS_REJECTED).stream(),
@@ -170,11 +173,13 @@ public final class IntakeAlertsJob {
                 && !Silence.hasEnded(gap, history, endpoints);
     }
 
+    /** Whether another alert says that the provider is set up to send nothing, which explains the silence. */
     private boolean isSentNothing(String endpoint) {
         return unresolved(AlertKind.WEBHOOK_MISCONFIGURED).stream()
                 .anyMatch(other -> WebhookSettingsCheck.saysThatNothingIsSent(other, endpoint));
     }
 
+    /** Keeps a proxy alert open while one of its addresses is still untrusted and no webhook has arrived. */
     private void keepProxies() {
         List<Alert> open = new ArrayList<>();
         for (Alert alert : unresolved(AlertKind.PROXY_NOT_TRUSTED)) {
@@ -189,6 +194,7 @@ public final class IntakeAlertsJob {
         alerts.replace(AlertKind.PROXY_NOT_TRUSTED, open);
     }
 
+    /** Alerts if an untrusted address has sent a PROXY header, and no webhook has arrived in the minute since. */
     private void raiseProxies(Instant now) {
         listener.takeUntrustedProxies().stream()
                 .filter(_ -> proxies.size() < ADDRESSES_MAX)

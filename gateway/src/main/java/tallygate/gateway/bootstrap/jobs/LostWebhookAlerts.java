@@ -23,7 +23,12 @@ import tallygate.gateway.reconcile.StoredCertificate;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 
-/** Raises {@code webhooks-lost} for each account whose acknowledged webhooks the database no longer has, until that time is reconciled. */
+/**
+ * Raises {@code webhooks-lost} for an account whose acknowledged webhooks have vanished from the database, as in a
+ * failover. It notices that by looking up a sample of the tasks that this node has committed. The alert ends once the
+ * lost time has been compared with the provider's event list (a <em>gap check</em>). An account without such a list
+ * needs those days reconciled, or else its alert expires after a week.
+ */
 public final class LostWebhookAlerts {
     private static final String FROM = "lost_from";
     private static final String UNTIL = "lost_until";
@@ -101,7 +106,10 @@ public final class LostWebhookAlerts {
         committed.forget(lost);
     }
 
-    /** A loss after the time that was told puts a later time into the summary, which makes the channels send the alert again. */
+    /**
+     * Widens an open alert. A loss after its reported end adds the later time to the summary. The later
+     * {@code lost_until} makes the channels send the alert again, at most once an hour.
+     */
     private Alert extend(Alert earlier, Instant from, Instant lastLost, Instant now) {
         Alert wider = alert(earlier.subject(), Collections.min(List.of(from, time(earlier, FROM))), now);
         String summary = lastLost.isAfter(time(earlier, UNTIL))

@@ -124,7 +124,10 @@ public final class MaintenanceJobs implements AutoCloseable {
         this.scheduledGapCheck = jobs.definePaced(OutageRules.GAP_CHECK, POLL_INTERVAL, LONG_RUN, this::checkGaps);
     }
 
-    /** Whether an account that pays a definition's checkouts has yet to be compared with its event list. */
+    /**
+     * Whether an account that pays this definition's sagas has yet to be compared with its provider's event list. While
+     * true, at most for ten minutes after the start, those sagas wait beyond their payment deadline.
+     */
     public boolean isCatchingUp(String saga) {
         return runtime.nanos().getAsLong() - startedAt < CATCH_UP_MAX.toNanos()
                 && config.get().endpointsOfSaga(saga).stream()
@@ -134,8 +137,9 @@ public final class MaintenanceJobs implements AutoCloseable {
     }
 
     /**
-     * A start may follow a restore, which like a failover has lost webhooks of the last minutes. That is likely if it
-     * is paused. A checkout must not expire even if it is unlikely.
+     * Compares the providers' event lists with the stored events. A start may follow a restore, which like a failover
+     * loses the last minutes' webhooks. So the first run reaches further back if a route is paused, which makes a
+     * restore likely, or if sagas await payments, because none may expire for a lost webhook.
      */
     private NextRun checkGaps() throws InterruptedException {
         if (!hasCheckedGaps

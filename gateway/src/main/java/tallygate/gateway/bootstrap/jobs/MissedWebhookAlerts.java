@@ -58,7 +58,7 @@ final class MissedWebhookAlerts {
     /**
      * Returns the warnings that are open now.
      *
-     * @param open those of any node
+     * @param open the warnings that any node has open; they stay open even with fewer than three recent events
      */
     List<Alert> update(Collection<Alert> open, GatewayConfig config, Instant now) {
         long additions = store.additions();
@@ -79,7 +79,7 @@ final class MissedWebhookAlerts {
         return warnings;
     }
 
-    /** For a {@code webhooks-rejected} that ends although some of its events have been neither stored nor recovered. */
+    /** The closing text for a {@code webhooks-rejected} with events that are still missing; otherwise empty. */
     Optional<Alert> endWithLoss(Alert ended) {
         String account = ended.facts().getOrDefault("account", "");
         Instant since = ended.since(Instant.MAX);
@@ -141,7 +141,7 @@ final class MissedWebhookAlerts {
         }
     }
 
-    /** What these events amount to. The caller may add to the result. */
+    /** An alert's facts about these events: their time span, orders and money. The caller may add to the result. */
     static Map<String, String> facts(String account, String endpoint, List<Counted> events) {
         Map<String, String> facts = new HashMap<>(Map.of("account", account, "endpoint", endpoint));
         List<Counted> byTime = events.stream()

@@ -15,7 +15,9 @@ import tallygate.gateway.bootstrap.factory.EndpointFactory;
 import tallygate.gateway.task.routing.Sandboxes;
 
 /**
- * Warns where {@code environment: test} decides whether money counts. Without such an endpoint, it runs no statement.
+ * Warns about endpoints with {@code environment: test} whose provider's sandbox events look live, as Alipay's do, so
+ * that the setting decides whether money counts. The job warns if the account has live entries, in which case its
+ * events still count as live, or if an event was booked as a test. Without such an endpoint, it runs no statement.
  */
 public final class SandboxAlertsJob {
     public static final Duration INTERVAL = Duration.ofSeconds(5);

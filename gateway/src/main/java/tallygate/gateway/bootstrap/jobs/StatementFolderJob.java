@@ -40,7 +40,11 @@ import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.runtime.RuntimeContext;
 
-/** Imports and reconciles the files in watched folders, and alerts when a statement is late. */
+/**
+ * Imports and reconciles the files in watched folders, and alerts when a statement is late. A file moves to
+ * {@code working/} during its import, and then to {@code taken/}, or to {@code refused/} with its reason in a text
+ * file. After any other failure it is tried again in the next round.
+ */
 public final class StatementFolderJob {
     private static final Logger log = LoggerFactory.getLogger(StatementFolderJob.class);
     private static final Pattern DAY = Pattern.compile("(?<!\\d)(20\\d\\d)-?(\\d\\d)-?(\\d\\d)(?!\\d)");

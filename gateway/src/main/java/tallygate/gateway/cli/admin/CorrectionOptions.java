@@ -11,7 +11,10 @@ import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
 import tallygate.gateway.reconcile.statement.Amounts;
 
-/** Requests a correction of a task's payment, or shows the entries that it would add. */
+/**
+ * The options and the API call that the ledger's correction commands share, such as {@code ledger void}. It requests
+ * the correction of a delivery's payment or, with {@code --dry-run}, shows the entries that this would add.
+ */
 final class CorrectionOptions {
     @Option(names = "--reason", paramLabel = "TEXT", descriptionKey = "ledger-reason")
     private Optional<String> reason = Optional.empty();

@@ -9,14 +9,18 @@ import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.ApiAccess;
 
-/** Finds the delivery that a person names by its id or its order number. An existing id is never read as an order. */
+/**
+ * Finds the delivery that a person names by its id or its order number. An existing id is never read as an order. An
+ * order may have several deliveries, and each constant says when that is a usage error which lists the choices.
+ */
 enum DeliveryLookup {
-    /** For what all deliveries of an order have in common. */
+    /** Takes the first, for what all deliveries of an order have in common. */
     ANY,
+    /** The order must have exactly one delivery, not counting siblings. */
     ONLY_DELIVERY,
-    /** For a retry, which the order's finished deliveries cannot take. */
+    /** For a retry: finished deliveries do not count if the order has a failed or pending one. */
     ONLY_UNFINISHED,
-    /** For corrections. Entries outlive deliveries, so an order with one delivery may still have several payments. */
+    /** For corrections: the order must also have only one ledger entry, since entries outlive deliveries. */
     ONLY_ENTRY;
 
     /** The delivery's path in the API. */

@@ -13,7 +13,10 @@ import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.operations.TaskImport;
 
-/** Imports tasks from an existing application's task table. */
+/**
+ * Copies the rows of a merchant's previous task table, on the same database server, into the gateway's tasks. A second
+ * run adds only new rows. Rows that were in progress are held, unless {@code --processing run} is given.
+ */
 @Command(name = "import-tasks", mixinStandardHelpOptions = true)
 public final class ImportTasksCommand extends BaseCommand implements Callable<Integer> {
     private static final int CHUNK = 500;

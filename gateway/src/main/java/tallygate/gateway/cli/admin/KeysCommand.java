@@ -29,6 +29,7 @@ public final class KeysCommand {
         return gateway.run(api -> api.get(path(endpoint)), KeysCommand::keys);
     }
 
+    /** Tests the edited configuration's keys on recorded webhooks before a reload. Exits with 1 if that is unsafe. */
     @Command(name = "try", mixinStandardHelpOptions = true)
     int tryKeys(
             @Mixin AdminApiMixin gateway,
@@ -49,6 +50,7 @@ public final class KeysCommand {
         return gateway.run(api -> FullPage.all(path, "callbacks", api::get), KeysCommand::callbacks);
     }
 
+    /** Holds what the endpoint has received since a key leaked. Those deliveries become <em>suspects</em>. */
     @Command(mixinStandardHelpOptions = true)
     int revoke(
             @Mixin AdminApiMixin gateway,
@@ -71,6 +73,7 @@ public final class KeysCommand {
         });
     }
 
+    /** Wraps the keys that encrypt stored payloads with the first entry of {@code privacy.keys}. */
     @Command(mixinStandardHelpOptions = true)
     int rewrap(
             @Mixin AdminApiMixin gateway,
@@ -141,7 +144,7 @@ public final class KeysCommand {
         return String.join("\n", lines);
     }
 
-    /** After a revocation, only what awaits a verdict matters. */
+    /** Lists the webhooks that a key has signed or, after its revocation, the suspects that await a verdict. */
     private static String callbacks(JsonNode response) {
         if (response.hasNonNull("suspects")) {
             return suspects(response.path("suspects"));

@@ -8,6 +8,8 @@ import java.util.List;
  *
  * @param valid false if a measurement went wrong; {@code reasons} says how
  * @param caveats why the figures may be lower than on a quiet machine
+ * @param intake acknowledging only, over the usual number of connections
+ * @param intakeWide the same over more connections
  */
 record BenchResult(
         boolean valid,
@@ -34,6 +36,7 @@ record BenchResult(
      * Receiving and acknowledging signed callbacks while nothing is delivered.
      *
      * @param batchRows the average number of rows per commit
+     * @param othersCores the CPU cores that unrelated processes used meanwhile
      */
     record Intake(
             long perSecond,

@@ -5,7 +5,10 @@ import static tallygate.gateway.cli.support.Terminal.message;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects what went wrong in a run, and what only slowed it down. */
+/**
+ * Judges the load runs of a benchmark. A <em>reason</em>, such as callbacks without a response, makes the result
+ * invalid. A <em>caveat</em>, such as a busy machine, only says why the figures may be low.
+ */
 final class Validity {
     /** A result gets a caveat if other processes use more cores than this. */
     private static final double OTHERS_CORES_MAX = 0.3;

@@ -27,7 +27,11 @@ import tallygate.gateway.privacy.DisplayText;
 import tallygate.gateway.probe.BalanceResult;
 import tallygate.gateway.probe.ComparisonSummary;
 
-/** Tries a route's probe for balances. An unreachable shop leaves it unproven. */
+/**
+ * Tests a route's balance probe, which asks the shop how much it has booked for an order. An invented order must have
+ * nothing, real orders must agree with the ledger, and a test order must follow its deliveries. The results are
+ * findings for {@code check-receiver} and {@code check-config}. An unreachable shop leaves the probe unproven.
+ */
 final class BalanceChecks {
     /** An order's balance, and by how much the test deliveries should have changed it by then. */
     record Reading(ShopBalance balance, long changeMinor) {}
@@ -119,13 +123,15 @@ final class BalanceChecks {
                 .about(route.name());
     }
 
-    /** For a route that takes no test deliveries. */
+    /** Only shows an order's balance, for a route that takes no test deliveries. */
     ReceiverFinding show(String order) throws InterruptedException {
         return judge(order, read(order), minor -> ReceiverFinding.passed("balance.shown", order, minor))
                 .about(route.name());
     }
 
     /**
+     * Whether the balance has changed as each test delivery demands. One that never moved is unproven, not wrong.
+     *
      * @param readings the first is from before the test deliveries
      * @return empty if the receiver gives no balance, which it need not
      */

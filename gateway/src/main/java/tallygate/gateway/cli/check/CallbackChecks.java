@@ -24,7 +24,11 @@ import tallygate.gateway.cli.drill.LastDrill;
 import tallygate.gateway.cli.support.OutputChannels;
 import tallygate.gateway.database.check.Evidence;
 
-/** The go-live checks for webhooks, retries, backups and auditing. */
+/**
+ * The go-live checks for webhooks, retries, backups and auditing. Each method gives one point of
+ * {@code tallygate checklist}. What the gateway cannot verify passes if the operator has <em>attested</em> it with
+ * {@code --attest}.
+ */
 final class CallbackChecks {
     private static final Duration DRILL_AGE_MAX = Duration.ofDays(90);
     /** Messages delayed longer are hard to observe, and are lost if the broker loses its state. */
@@ -125,6 +129,7 @@ final class CallbackChecks {
                         key, point, Checkpoint.text("checklist.drill.missing", config.dataDir())));
     }
 
+    /** Passes if approvals are required, or if there is no second operator who could approve. */
     private Checkpoint approvals(List<String> operators) {
         String key = "approvals";
         boolean isRequired = config.server().management().requiresApproval();
@@ -162,6 +167,7 @@ final class CallbackChecks {
         };
     }
 
+    /** Passes if broker routes count a delivery as done only at the consumer's result, not when it is published. */
     private Checkpoint consumers() {
         String key = "consumer-commits-first";
         BilingualText point = Checkpoint.text("checklist.consumers.title");
@@ -205,6 +211,7 @@ final class CallbackChecks {
         return queues;
     }
 
+    /** Each RabbitMQ delay queue needs a short TTL, and an attestation unless the gateway declares it. */
     private Checkpoint bounds() {
         String key = "broker-bounds";
         BilingualText point = Checkpoint.text("checklist.broker.title");

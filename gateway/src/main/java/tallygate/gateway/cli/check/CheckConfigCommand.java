@@ -37,7 +37,11 @@ import tallygate.gateway.local.HandlerChecks;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.schema.Finding;
 
-/** Reports all problems in a configuration without starting anything. */
+/**
+ * Reports all problems in a configuration without starting anything. With {@code --connect}, it also tries the
+ * database, the shops' probe queries and the brokers. It exits with {@code CONFIG} if something is wrong, and with
+ * {@code UNAVAILABLE} if a database could not be reached.
+ */
 @Command(name = "check-config", mixinStandardHelpOptions = true)
 public final class CheckConfigCommand extends BaseCommand implements Callable<Integer> {
     @Option(names = "--connect")

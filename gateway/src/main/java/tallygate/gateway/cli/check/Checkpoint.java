@@ -3,11 +3,12 @@ package tallygate.gateway.cli.check;
 import tallygate.config.key.BilingualText;
 
 /**
- * The result of one go-live check.
+ * The result of one check of {@code tallygate checklist}. Only {@code NOT_HELD}, which means failed, fails the command.
  *
  * @param key stable across versions
+ * @param point what is checked, as a title
  * @param evidence what was seen
- * @param remedy the remedy; may be empty
+ * @param remedy what the operator should do; may be empty
  */
 record Checkpoint(String key, BilingualText point, Verdict verdict, BilingualText evidence, BilingualText remedy) {
     enum Verdict {

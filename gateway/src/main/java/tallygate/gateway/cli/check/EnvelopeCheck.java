@@ -28,7 +28,11 @@ import tallygate.callback.handler.TrialDelivery;
 import tallygate.gateway.task.routing.EventRouting;
 import tallygate.signature.RawRequest;
 
-/** Tests a receiver of envelopes against the numbered rules of the manual, as far as its responses show them. */
+/**
+ * Sends test deliveries to a receiver of envelopes, and judges its responses by the rules in {@code receiver.md}: it
+ * must accept repeats (1), also simultaneous ones (2), put off an unknown order with 425 (3), keep an early refund (4),
+ * respond in time (6), and verify the signature over the raw bytes (7).
+ */
 final class EnvelopeCheck {
     private static final String PLAIN_PAYLOAD = "{\"check\":true}";
 
@@ -103,6 +107,7 @@ final class EnvelopeCheck {
                 : failed("envelope.not-raw", http(awkward));
     }
 
+    /** Whether the receiver accepts without a body, so that the finding can advise a stricter success rule. */
     private boolean couldDemandEmptyBody(TrialDelivery response) {
         HttpConfig.SuccessWhen rule = route.format().success();
         return (response.status() == 200 || response.status() == 204)

@@ -12,11 +12,15 @@ import tallygate.callback.handler.TrialDelivery;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.privacy.DisplayText;
 
-/** Shows the form of a receiver's success. It is no test, so it never fails the check. */
+/**
+ * Tells the user of {@code check-receiver} the <em>form</em> of a receiver's success: its response without the values
+ * that vary, such as {@code JSON code=0}. The gateway learns a route's first form, and <em>doubts</em> any other by
+ * opening a discrepancy. This is information only, so it never fails the check.
+ */
 final class FirstForm {
     private FirstForm() {}
 
-    /** Empty for a response without a body, which the check of the path has described already. */
+    /** The form of the response to a test. Empty without a body, which the check of the path has described. */
     static Optional<ReceiverFinding> tried(TrialDelivery response) {
         return Optional.of(response)
                 .filter(_ -> response.isDone()
@@ -28,7 +32,7 @@ final class FirstForm {
                                 ResponseForm.of(response.body(), List.of()).text())));
     }
 
-    /** Empty unless a running gateway knows the route's first form or its success. */
+    /** The form that a running gateway has stored as the route's success or its doubted first form, if any. */
     static Optional<ReceiverFinding> stored(Path configFile, String route) {
         try {
             return ApiAccess.of(configFile)

@@ -15,7 +15,11 @@ import tallygate.callback.handler.TrialDelivery;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.gateway.forwarding.HarmlessWebhook;
 
-/** Proves the path to a shop under {@code format: original}: the route must tell its acceptance from its refusal. */
+/**
+ * Tests a shop behind a route with {@code format: original}, by sending it a harmless webhook with a wrong signature
+ * and then with a correct one. The check passes if the route counts the correct one as delivered and would retry the
+ * wrong one. It is unproven if the shop responds alike to both, or if only the provider can sign.
+ */
 final class PluginCheck {
     /** Only such a body is compared and shown. A longer one is a page, whose differences mean nothing. */
     private static final Pattern WORDS = Pattern.compile("[\\p{L} _.,:!\\[\\]-]{0,40}");
@@ -67,6 +71,7 @@ final class PluginCheck {
         return TrialDelivery.send(route, tools, webhook, provider.successTest(webhook.request()));
     }
 
+    /** If the shop tells the two apart but the route misreads its responses, the finding suggests a success rule. */
     private static ReceiverFinding compare(
             TrialDelivery genuine, TrialDelivery forged, HttpConfig.SuccessWhen success, boolean doubts204) {
         boolean isRefusalRetried = !forged.isDone() || (doubts204 && forged.status() == 204 && genuine.status() != 204);

@@ -27,7 +27,12 @@ import tallygate.gateway.task.admin.UncheckedPayments;
 import tallygate.gateway.task.work.OrderQuery;
 import tallygate.gateway.task.work.ProbeParameter;
 
-/** Tries a route's query on the shop's database. An unreachable database leaves it unproven. */
+/**
+ * Tests the SQL query with which a route asks the shop's database whether an order is paid. The query must say no to an
+ * invented order, and yes to the latest delivered payment. An unreachable database leaves it unproven.
+ *
+ * @param balances present if the query returns balances instead, in which case those checks run
+ */
 record ProbeChecks(String route, DatabaseProbeConfig config, Optional<BalanceChecks> balances) {
     /** Empty also for the embedded database of a gateway that has never run. */
     static Optional<ProbeChecks> of(RouteConfig route, GatewayConfig gateway) {
@@ -133,6 +138,7 @@ record ProbeChecks(String route, DatabaseProbeConfig config, Optional<BalanceChe
                 .toList();
     }
 
+    /** @param isPaid whether the query must say yes; false asks about an invented order */
     private ReceiverFinding ask(String order, boolean isPaid) {
         try (var probe = new DatabaseProbe(route, config, System::nanoTime)) {
             ShopQuery.Checked<OrderQuery.Reply> checked =

@@ -79,7 +79,7 @@ final class ReceiverChecks {
                     .about(route.name()));
         }
         if (!route.sendsOriginal()) {
-            // Another body need not hold the order and the effect.
+            // A route's own body expression may leave out the order and the effect, so only the path is tested.
             return envelope(http, tools, http.body().isPresent() ? Rules.NONE : rules).stream()
                     .map(finding -> finding.about(route.name()))
                     .toList();
@@ -118,7 +118,10 @@ final class ReceiverChecks {
         return findings;
     }
 
-    /** Sends nothing that could be booked. An attestation covers what is unproven, but no observed fault. */
+    /**
+     * The point for {@code tallygate checklist}; it sends nothing that could be booked. The operator's attestation
+     * makes an unproven finding pass, but never a failed one.
+     */
     Checkpoint checkpoint(Map<String, String> attested, Predicate<String> lacksSecret) throws InterruptedException {
         BilingualText title = ReceiverFinding.text("checklist.title");
         List<ReceiverFinding> findings = new ArrayList<>();

@@ -19,7 +19,10 @@ import tallygate.config.value.DurationText;
 import tallygate.gateway.cli.support.OutputChannels;
 import tallygate.gateway.database.check.Evidence;
 
-/** The go-live checks for sagas. Properties of remote participants need an attestation. */
+/**
+ * The points of {@code tallygate checklist} about sagas. What only a remote participant can guarantee needs an
+ * <em>attestation</em>: the operator's own statement, given with {@code --attest}.
+ */
 final class SagaChecks {
     private static final Duration LETTER_AGE_MAX = Duration.ofDays(1);
 
@@ -57,6 +60,7 @@ final class SagaChecks {
         return config.sagas().definitions().values().stream();
     }
 
+    /** Fails if a compensation has the same participant and path as an action or another compensation of its saga. */
     private Observation compensation() {
         List<String> pairs = new ArrayList<>();
         List<String> shared = new ArrayList<>();
@@ -85,6 +89,7 @@ final class SagaChecks {
         return step.ways().participant() + " " + path.replaceFirst("[?#;].*$", "");
     }
 
+    /** Needs the gateway's unique indexes, and a {@code saga_guard} table for each participant or an attestation. */
     private Observation idempotent() {
         Map<String, String> wanted = Map.of(
                 "saga_instance.uk_saga", "unique saga_id",
@@ -191,6 +196,7 @@ final class SagaChecks {
                 Checkpoint.text("checklist.dead-letters.remedy"));
     }
 
+    /** No half-done saga may show outside: each definition must lock, and the operator must attest the rest. */
     private Observation intermediate() {
         List<String> unlocked = sagas().filter(saga -> saga.lock() == SagaConfig.Lock.NONE)
                 .map(SagaConfig::name)

@@ -31,7 +31,10 @@ import tallygate.gateway.embedded.Trees;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.schema.Finding;
 
-/** Runs the fault drill on private processes and a private database. */
+/**
+ * Runs the fault drill: it starts a private gateway, database and sample services, kills, stalls or disturbs them while
+ * webhooks and sagas run, and checks that nothing is lost or done twice. Exits with 1 unless all exercises pass.
+ */
 @Command(name = "drill", mixinStandardHelpOptions = true)
 public final class DrillCommand extends BaseCommand implements Callable<Integer> {
     @Option(names = "--rounds", defaultValue = "3", paramLabel = "N")

@@ -46,6 +46,7 @@ public record LastDrill(Instant at, int rounds, int exercises, int broken) {
         }
     }
 
+    /** Whether the drill was long enough, and clean, to count as passed in the go-live checklist. */
     public boolean hasPassedInFull() {
         return rounds >= 3 && exercises > 0 && broken == 0;
     }

@@ -25,7 +25,9 @@ import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.cli.support.TrialCredentials;
 
 /**
- * The keys of a new endpoint: those that the user has supplied, and stand-ins for the required ones that are missing.
+ * The credentials of an endpoint that {@code init} is creating: those that the user has supplied, and generated
+ * <em>stand-ins</em> for the required ones that are missing, so that the endpoint can be tried with samples. It also
+ * tells which keys are still missing to verify webhooks, to book every payment, or to find lost webhooks.
  */
 final class EndpointKeys {
     private final String name;
@@ -172,7 +174,7 @@ final class EndpointKeys {
         return providers.missingSettings(provider(), TrialCredentials.credentials(values(), ids));
     }
 
-    /** The missing keys that a supplied one needs. */
+    /** The missing keys without which the provider's definition refuses the endpoint's credentials. */
     List<CredentialKey> missingForBinding() {
         return bind(values()) instanceof Binding.Refused refused
                 ? all().stream()

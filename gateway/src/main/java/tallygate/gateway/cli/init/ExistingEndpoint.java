@@ -21,10 +21,11 @@ import tallygate.callback.provider.Webhooks;
 import tallygate.gateway.privacy.DisplayText;
 
 /**
- * The shop's present endpoint, as the provider's API lists it.
+ * For {@code init --format original}: finds the webhook URL that the shop has registered with its provider, through the
+ * provider's API, and compares its subscribed event types with those that booking needs.
  *
  * @param report what to tell the user
- * @param addedTypes the event types that booking needs and the shop has never received
+ * @param addedTypes the event types that booking needs and the shop has never received; its route will withhold them
  */
 record ExistingEndpoint(List<String> report, List<String> addedTypes) {
     static ExistingEndpoint read(EndpointKeys keys, URI shop, String gatewayUrl) throws InterruptedException {

@@ -86,6 +86,7 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
     @Option(names = "--config", paramLabel = "FILE")
     private Path file = Path.of("tallygate.yaml");
 
+    /** Live events are booked, but only logged instead of delivered. */
     @Option(names = "--shadow")
     private boolean isShadow;
 
@@ -156,7 +157,7 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
         return Exit.OK;
     }
 
-    /** This shell may lack secrets that the file names. Then its text has to tell. */
+    /** Whether the existing file has a database server. Its text decides if this shell lacks secrets to load it. */
     private boolean namesDatabaseServer() throws IOException {
         if (!Files.exists(file)) {
             return false;
@@ -166,7 +167,7 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
                 : Files.readAllLines(file).stream().anyMatch(line -> line.startsWith("database:"));
     }
 
-    /** In which the file will run. */
+    /** The mode in which the configuration will run. A new file is in production if it gets a database server. */
     private Mode mode() throws IOException {
         if (!Files.exists(file)) {
             return installation().hasDatabaseServer() ? Mode.PRODUCTION : Mode.DEVELOPMENT;
@@ -177,7 +178,7 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
         return namesDatabaseServer() && !says("mode", "development") ? Mode.PRODUCTION : Mode.DEVELOPMENT;
     }
 
-    /** By the file's text, since this shell may lack secrets that it names. */
+    /** Searches the file's text for a setting, since this shell may lack the secrets that loading it needs. */
     private boolean says(String key, String value) {
         try {
             return Pattern.compile("(?m)^[^#\n]*\\b" + key + ": *[\"']?" + value)

@@ -15,7 +15,10 @@ import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.reconcile.RowAccounting;
 import tallygate.gateway.reconcile.statement.Amounts;
 
-/** Formats a completeness certificate for the terminal. */
+/**
+ * Formats a completeness certificate for the terminal: the stored result of reconciling one endpoint's day, with the
+ * statement's sums beside the ledger's, and the reasons if the day is incomplete.
+ */
 final class CertificateText {
     private CertificateText() {}
 

@@ -13,7 +13,10 @@ import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
 import tallygate.gateway.ledger.Money;
 
-/** Shows the responses of a {@code success-doubted}, or says whether they are a success. */
+/**
+ * Answers a {@code success-doubted} discrepancy, which opens when a receiver responds 2xx with an unusual body. Without
+ * an answer, the command shows that response and what got it. With one, it says whether that was a success.
+ */
 @Command(name = "answer", mixinStandardHelpOptions = true)
 final class ReconcileAnswerCommand implements Callable<Integer> {
     @Mixin

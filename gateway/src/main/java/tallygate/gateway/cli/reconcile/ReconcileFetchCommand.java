@@ -63,7 +63,8 @@ final class ReconcileFetchCommand implements Callable<Integer> {
         String text = account + " " + day + ": " + state + ", "
                 + result.path("detail").asText();
         common.out().println(common.asJson() ? result : text);
-        // Released exit codes: with a gateway, a download that is still queued is no failure.
+        // "taken" means imported, and "none" that the day has no statement. Scripts rely on these exit codes: with a
+        // gateway, a download that is still queued is no failure.
         return state.equals("taken") || state.equals("none") || api instanceof ReconcileApi.Remote
                 ? Exit.OK
                 : Exit.REFUSED;

@@ -31,7 +31,11 @@ import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.runtime.StoreException;
 
-/** Options, database access and error reporting for the commands that open the database themselves. */
+/**
+ * The options, database access and error reporting of the commands that also work without a running gateway. A
+ * {@code reconcile} command is written against the management API. It calls the running gateway if that holds the
+ * embedded database or has the same settings, and otherwise serves the same API in its own process.
+ */
 public final class ReconcileMixin {
     private static final Duration POLL = Duration.ofMillis(250);
     private static final Pattern DECISIVE_SETTING =
@@ -98,7 +102,7 @@ public final class ReconcileMixin {
         return run(callsApi, true, work);
     }
 
-    /** @param prefersGateway false calls a gateway only if that has the database embedded */
+    /** @param prefersGateway if false, a gateway is called only if it holds the embedded database */
     int run(BiPredicate<GatewayConfig, EndpointConfig> callsApi, boolean prefersGateway, ApiWork work)
             throws InterruptedException {
         if (load(new Problems()) instanceof Loading.Loaded loaded) {
@@ -111,7 +115,10 @@ public final class ReconcileMixin {
         return runOffline(callsApi, database -> call(work, ReconcileApi.Local.of(database)));
     }
 
-    /** The file may have been edited since the gateway read it, or a variable may name another database. */
+    /**
+     * Whether the gateway runs with this file's database, endpoints, routes and statements. The file may have been
+     * edited since the gateway read it, or a variable may name another database.
+     */
     private static boolean hasSameSettings(ApiAccess gateway, Loading.Loaded loaded) {
         List<String> own = loaded.effective().settings().stream()
                 .map(setting -> setting.path() + " = " + setting.shown())
@@ -136,7 +143,8 @@ public final class ReconcileMixin {
         try {
             return work.call(api);
         } catch (RefusedException e) {
-            // Released exit codes: unless a gateway has the database embedded, only a refused file is a data error.
+            // Scripts rely on these exit codes. A 404 always exits with REFUSED. Unless a gateway holds the embedded
+            // database, so does every data error other than a refused statement file.
             boolean isRefused = e.response.status() == 404
                     || (!isEmbeddedInGateway
                             && e.response.exit() == Exit.DATA

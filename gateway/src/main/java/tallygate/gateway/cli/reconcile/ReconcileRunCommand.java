@@ -69,7 +69,8 @@ final class ReconcileRunCommand implements Callable<Integer> {
             return common.fail(Exit.UNAVAILABLE, job.path("error").asText());
         }
         List<JsonNode> runs = job.path("runs").valueStream().toList();
-        // Released output: JSON has whole certificates, or their digests if a gateway has the database embedded.
+        // Replaces the digests by whole certificates: in text for a single day, and in JSON unless a gateway holds the
+        // embedded database. Programs rely on that difference.
         if (common.asJson() ? !common.isEmbeddedInGateway() : period.isOneDay()) {
             for (JsonNode run : runs) {
                 List<JsonNode> digests = run.path("certificates").valueStream().toList();

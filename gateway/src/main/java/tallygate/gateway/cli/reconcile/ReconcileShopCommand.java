@@ -45,7 +45,11 @@ import tallygate.gateway.probe.BalanceResult;
 import tallygate.gateway.probe.ComparisonSummary;
 import tallygate.gateway.probe.OrderComparison;
 
-/** Compares the orders of a period with a route's shop. */
+/**
+ * Compares each order of a period in the ledger with the balance that the route's shop has booked, and exits with 1 if
+ * one differs. The API asks the shop, and opens or closes discrepancies. With {@code --dry-run}, the command only
+ * fetches the ledger's sums and asks the shop itself, so it changes nothing and can try a new query.
+ */
 @Command(name = "shop", mixinStandardHelpOptions = true)
 final class ReconcileShopCommand extends BaseCommand implements Callable<Integer> {
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
@@ -79,6 +83,8 @@ final class ReconcileShopCommand extends BaseCommand implements Callable<Integer
     private Optional<Path> passwordFile = Optional.empty();
 
     private final ComparisonSummary summary = new ComparisonSummary();
+
+    /** False if the probe has never agreed with the ledger, so that a difference may be the probe's fault. */
     private boolean isProven = true;
 
     @Override

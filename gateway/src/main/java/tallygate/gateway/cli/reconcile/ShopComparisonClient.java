@@ -20,7 +20,10 @@ import tallygate.gateway.probe.ExpectedBalance;
 import tallygate.gateway.probe.OrderComparison;
 import tallygate.gateway.probe.PacedShop;
 
-/** Reads the parts of a comparison from the management API, for commands. */
+/**
+ * Helps commands compare the ledger's balance of each order with the shop's. The management API returns the orders in
+ * pages, called parts: either already compared, or as the ledger's sums for {@link #askShop}.
+ */
 public final class ShopComparisonClient {
     private ShopComparisonClient() {}
 

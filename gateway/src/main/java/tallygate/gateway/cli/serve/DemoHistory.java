@@ -139,7 +139,10 @@ record DemoHistory(ApiAccess api, InstantSource clock, CountDownLatch stopReques
         }
     }
 
-    /** The same for an order that the receiver booked twice, unless this start shows that order again. */
+    /**
+     * Resolves the discrepancies about orders that the receiver booked twice in earlier starts, which would keep their
+     * days incomplete too. The order that this start shows stays open.
+     */
     void acceptDifferences(String shownOrder) throws IOException, Unreachable {
         for (JsonNode open : body(api.get("/api/v1/discrepancies?status=open&kind=shop-differs"))
                 .path("items")) {

@@ -16,7 +16,10 @@ import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.VerificationResult;
 import tallygate.gateway.json.PlainJson;
 
-/** Puts a user's own fields into a sample. Each provider wraps its content differently, so the result is read back. */
+/**
+ * Puts the fields of {@code sign --set} into a sample webhook, as JSON members or form fields. Each provider wraps its
+ * content differently, so the sample is signed, verified and read back to see whether the fields have survived.
+ */
 record SampleFields(BoundProvider provider, String url, Instant at, Map<String, String> fields) {
     /** Empty if the provider's sample cannot take the fields. */
     Optional<SampleEvent> addTo(SampleEvent event) {

@@ -44,7 +44,11 @@ import tallygate.gateway.task.routing.EventRouting;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
-/** Signs sample webhooks as the endpoint's provider would, and prints or sends them. */
+/**
+ * Signs sample webhooks as the endpoint's provider would, and prints or sends them. A sample must never count as live
+ * money, so it carries a header, signed with the endpoint's secret, that marks it as a test. Where the endpoint has no
+ * secret for that, its ids get the test prefix instead.
+ */
 @Command(name = "sign", mixinStandardHelpOptions = true)
 public final class SignCommand extends BaseCommand implements Callable<Integer> {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -141,7 +145,7 @@ public final class SignCommand extends BaseCommand implements Callable<Integer> 
         return send.isPresent() ? withOutcome(send(request, ""), event) : print(request);
     }
 
-    /** Another URL may lead to a gateway that this configuration knows nothing of. */
+    /** Prints what became of a sample sent to the configured listener. Another URL may lead to an unknown gateway. */
     private int withOutcome(int exit, SampleEvent event) throws InterruptedException {
         if (exit == Exit.OK
                 && send.filter(url -> url.toString().equals(CONFIGURED_LISTENER))
@@ -183,6 +187,7 @@ public final class SignCommand extends BaseCommand implements Callable<Integer> 
         }
     }
 
+    /** Prints or sends the webhooks of one payment's {@code --lifecycle}: its checkout, refund and dispute. */
     private int playLifecycle(BoundProvider provider, EndpointConfig settings, String orderId, String url, Instant when)
             throws InterruptedException {
         SortedMap<String, SampleLifecycle> known = SampleLifecycle.all();

@@ -18,9 +18,9 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.intake.HandOver;
 
-/** Books each batch of generated events as if its payments were new, and keeps nothing. */
+/** The warm-up's booking store: it runs the real planner as if each payment were new, and stores nothing. */
 record DiscardingLedger(TaskIds ids, BookingContext context) implements BookingStore {
-    /** Books on intake's thread. */
+    /** Puts booking in front of the worker. Events are booked at once, on the intake's thread. */
     static HandOver before(HandOver worker, BookingContext context, Duration lease, RuntimeContext runtime) {
         var store = new DiscardingLedger(new TaskIds(1, 0, runtime.clock()), context);
         var booker = new Booker(store, store, new Booker.Delivery(worker, 1, lease), runtime);

@@ -17,7 +17,7 @@ import tallygate.gateway.saga.store.Transition;
 import tallygate.gateway.saga.store.TransitionResult;
 import tallygate.gateway.task.Lease;
 
-/** Reports every saga as new and every transition as applied, and keeps nothing. */
+/** The warm-up's saga store. It reports every saga as new and every transition as applied, and keeps nothing. */
 final class DiscardingSagaStore implements SagaStore {
     private final AtomicLong rows = new AtomicLong();
 

@@ -22,7 +22,10 @@ import tallygate.gateway.task.work.TaskTransition;
 import tallygate.gateway.task.work.WorkStore;
 import tallygate.signature.Reason;
 
-/** Reports every write as successful and keeps nothing. Only generated webhooks may ever reach it. */
+/**
+ * Replaces the database while the warm-up runs generated webhooks through the real code. It reports every write as
+ * successful and keeps nothing, so a real webhook must never reach it.
+ */
 final class DiscardingStore implements IntakeStore, WorkStore, RejectedStore, StaleSignatures {
     @Override
     public List<Insertion> insert(List<NewTask> batch, long owner, Duration lease) {

@@ -28,9 +28,10 @@ import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.signature.RawRequest;
 
 /**
- * A built-in provider with generated keys.
+ * A built-in provider with generated keys, which signs the webhooks of the warm-up.
  *
- * @param success the response that it takes for an acknowledgement
+ * @param success the response that the provider takes for an acknowledgement
+ * @param stripeSecret the generated signing secret; empty unless the provider is Stripe
  */
 record TrialProvider(String name, BoundProvider bound, HttpReply success, String stripeSecret) {
     /** An RSA signature costs thirty verifications, so each is sent many times. */
@@ -52,6 +53,7 @@ record TrialProvider(String name, BoundProvider bound, HttpReply success, String
                 });
     }
 
+    /** Empty unless the keys can sign a sample that is one complete payment and needs no query to the provider. */
     private static Optional<TrialProvider> bind(String name, Credentials keys, String stripeSecret, Instant now) {
         if (Providers.builtIn().bind(name, name, keys) instanceof Binding.Bound(BoundProvider bound)
                 && bound.maker().isPresent()

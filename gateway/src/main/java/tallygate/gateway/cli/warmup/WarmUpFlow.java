@@ -7,7 +7,10 @@ import java.util.StringJoiner;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 
-/** A flow's endpoint and route, which both have this name. */
+/**
+ * One path that the warm-up exercises: a provider's webhooks on one kind of route. Its endpoint and its route both have
+ * this name.
+ */
 record WarmUpFlow(String name, TrialProvider provider, WarmUpPlan.Target target) {
     /** The warm-up's own configuration, in which every URL leads to its receiver. */
     static GatewayConfig config(Collection<WarmUpFlow> flows, int receiverPort) {

@@ -45,7 +45,7 @@ import tallygate.gateway.saga.store.SagaAdminStore;
 import tallygate.gateway.task.work.ArrivalStore;
 import tallygate.signature.Header;
 
-/** A private saga worker, and a private management listener that can only start its saga. */
+/** Warms up the saga code with a worker that stores nothing, and a private API listener that starts its one saga. */
 final class WarmUpSagas {
     static final String NAME = "warm-up";
 

@@ -8,13 +8,13 @@ import java.util.Optional;
 import tallygate.gateway.schema.Finding;
 
 /**
- * Database facts for the go-live checklist.
+ * What {@code tallygate checklist} reads from the database to judge whether an installation can go live.
  *
  * @param now by the database's clock
- * @param indexes by {@code table.index}: {@code unique a,b} or {@code a,b}
- * @param timeouts the one in force of each step and direction that was measured
- * @param guards schemas with a participant guard whose primary key is the forward request; only those that this account
- *     may see
+ * @param indexes the columns of each index, by {@code table.index}: {@code unique a,b} or {@code a,b}
+ * @param timeouts the timeout in force for each saga step and direction whose latency was measured
+ * @param guards the schemas, as far as the database user may see them, in which a saga participant has a
+ *     {@code saga_guard} table keyed by request id
  */
 public record Evidence(
         Instant now,

@@ -18,7 +18,8 @@ public record Restored(Instant now, List<End> ends, Chain chain, Unfinished unfi
     /**
      * The newest event of an account.
      *
-     * @param listedUntil up to where its event list was compared, where it was
+     * @param source the account
+     * @param listedUntil up to when the provider's event list was compared with the stored events; empty if never
      */
     public record End(String source, String eventId, Instant storedAt, long tasks, Optional<Instant> listedUntil) {}
 
