@@ -19,7 +19,7 @@ import tallygate.config.value.Size;
  * @param rejectedAlertTime the minimum time from the first rejection to the alert
  * @param rejectedPerSecondPerSource invalid webhooks that are verified per address
  * @param rejectedPerSecondPerEndpoint the same limit for all addresses together
- * @param isRejectedAlertCountSet the count is written in the configuration, so it alone decides
+ * @param isRejectedAlertCountSet the count is configured, so the default rule of three wrong signatures is off
  */
 public record IngestConfig(
         int queueRows,

@@ -11,7 +11,11 @@ import java.util.stream.Stream;
 import tallygate.config.key.Section;
 import tallygate.config.value.Cidr;
 
-/** In production, a connection that others could read or forge must be protected, or the file must say otherwise. */
+/**
+ * Rejects a production configuration with unauthenticated calls to the shop, or with a database or mail server outside
+ * private networks whose certificate is not verified. An explicit setting, such as {@code secret: none}, accepts the
+ * risk.
+ */
 final class NetworkTrust {
     private static final List<Cidr> PRIVATE = Stream.of(
                     "127.0.0.0/8",

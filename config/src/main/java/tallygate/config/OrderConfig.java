@@ -8,9 +8,10 @@ import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
 
 /**
- * Runs related tasks one at a time.
+ * A route's {@code order} section, which runs related tasks one at a time, in order of arrival. The business id is the
+ * shop's order number.
  *
- * @param settle the minimum age of a task before it runs
+ * @param settle the minimum age of a task before it runs, so that every older acknowledged webhook is committed
  * @param isImplied no {@code order} is written, and {@code format: original} implies it
  */
 public record OrderConfig(Duration settle, WhenFailed whenFailed, By by, boolean isImplied) {

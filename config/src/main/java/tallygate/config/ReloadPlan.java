@@ -14,13 +14,14 @@ import tallygate.config.key.Setting;
 import tallygate.config.source.Origin;
 
 /**
- * The differences between two configurations.
+ * The differences between the running configuration and a reloaded one, for showing to an operator.
  *
- * @param live changes that a reload applies; the defaults of an added or removed section only if there is no other
+ * @param live changes that a reload applies. Defaults that merely come or go with a section are listed only if there is
+ *     no other such change
  * @param restart changes that need a restart
  */
 public record ReloadPlan(List<Change> live, List<Change> restart) {
-    /** A provider's keys all count as secrets, which these are not. The digest that nodes compare relies on that. */
+    /** Provider settings that are safe to show. They stay secrets elsewhere, which the nodes' digest relies on. */
     private static final Pattern HARMLESS = Pattern.compile(
             "endpoints\\.[^.]+\\.(environment|order-field|merchant-id|app-id|tolerance|key-validity|revoke-from"
                     + "|capture|currency|event-types|trust-unsigned-fields|certificate-download)([.\\[].*)?");

@@ -25,8 +25,9 @@ import tallygate.config.value.DurationText;
  * @param select a JMESPath condition on a payment's events; empty selects every payment
  * @param selectWait how long a payment waits for an event with the fields that {@code select} reads
  * @param orderWait how long a money effect without an order waits for another event to name one
- * @param siblingWait the same where another event usually does name it
+ * @param siblingWait replaces {@code orderWait} for a payment whose order another event usually names
  * @param dispatch priority, circuit breaker, ordering and probes
+ * @param early the delays while the receiver does not have the order yet, or is still working
  * @param bizTypes overrides by business type
  */
 public record RouteConfig(

@@ -26,6 +26,7 @@ import tallygate.config.value.UnfitException;
  * @param statesMerchants false if the endpoints' merchants apply instead
  * @param zone empty uses the format's default
  * @param poolBills statements that may omit a payment before it is reported; empty uses the format's default
+ * @param orderPrefix of the shop's order numbers; rows without it belong to another system
  * @param folder the watched folder, if any
  * @param discrepanciesMax the limit per run
  * @param csv for {@code format: csv} only

@@ -13,7 +13,11 @@ import tallygate.config.source.EnvironmentOverrides;
 import tallygate.config.source.Origin;
 import tallygate.config.source.Problems;
 
-/** Finds variables that are empty, or meant for us but not read. They only warn, because such installations run. */
+/**
+ * Warns about Tallygate's environment variables that are empty, or misspelt and therefore ignored: for
+ * {@code TALLYGATE_DATABASE_URL} it suggests {@code TALLYGATE__DATABASE__URL}. They are no errors, since the gateway
+ * can run with them.
+ */
 final class VariableWarnings {
     private static final String PRODUCT = "TALLYGATE";
 

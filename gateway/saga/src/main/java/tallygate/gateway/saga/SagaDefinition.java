@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One version of a saga's steps. A running saga keeps the version it started with.
+ * One version of a saga's steps. A running saga keeps the version it started with. The <i>pivot</i> is the step after
+ * which the saga cannot roll back, such as shipping. The business id is the order number.
  *
  * @param timeLimit for the forward phase; compensation has no limit
  * @param lock what happens when two sagas are about the same business id
@@ -86,7 +87,7 @@ public record SagaDefinition(String name, int version, Duration timeLimit, Lock 
         return steps.stream().filter(Step::awaitsPayment).findFirst();
     }
 
-    /** The part of a saga's age that counts towards the time limit; zero while it waits for its payment. */
+    /** The saga's age without its wait for the payment, which is what the time limit covers. Zero while it waits. */
     public Duration workingTime(SagaSnapshot saga) {
         Optional<SagaLogEntry> wait = paymentStep().flatMap(step -> saga.entry(Direction.FORWARD, step.seq()));
         if (wait.isEmpty()) {
@@ -117,8 +118,8 @@ public record SagaDefinition(String name, int version, Duration timeLimit, Lock 
     }
 
     /**
-     * Rollback is impossible once the pivot is done, or if it may have run and has no compensation. A
-     * {@link RestoreDoubt} is left to an operator too, and so is a step that asks for one.
+     * False if a failed saga must be held for an operator instead: its pivot is done, or may have run and has no
+     * compensation; a database restore has left it in a {@link RestoreDoubt}; or a participant asks for an operator.
      */
     public boolean mayRollBack(SagaSnapshot saga) {
         if (saga.entries().values().stream()

@@ -6,11 +6,14 @@ import tallygate.callback.Cause;
 import tallygate.callback.Sentence;
 
 /**
- * The state of one request ({@code saga_log}).
+ * The state of one request, which runs one saga step or compensates it: a row of {@code saga_log}. A request may be
+ * sent many times. Its counters decide whether a retry is left, and whether a rollback must compensate the step.
+ * Example: with 3 attempts and 2 misses, one send counts against the retry schedule, and it may have taken effect.
  *
+ * @param seq the step's position in the saga definition, from 1
  * @param attempts committed sends since the last manual retry
- * @param misses sends that found the participant unavailable. It stays below {@code attempts} if a send of the step
- *     may have run, so it is -1 after a manual retry or an uncounted send
+ * @param misses sends that found the participant unavailable. It stays below {@code attempts} if a send of the step may
+ *     have run, so it is -1 after a manual retry or an uncounted send
  * @param uncountedSends sends since the last manual retry that may have run, and are not in {@code attempts}
  * @param queries status queries since the last send
  * @param sequence position of the last send among all sends of the saga
@@ -56,7 +59,7 @@ public record SagaLogEntry(
                 Sentence.EMPTY);
     }
 
-    /** What the participant is told. It takes 1 to mean that no earlier send has run, or that an operator retries. */
+    /** The number sent to the participant, to which 1 means that no earlier send has run or an operator retries. */
     public int attemptNumber() {
         return attempts + uncountedSends;
     }
@@ -71,14 +74,14 @@ public record SagaLogEntry(
         return attempts == 1 || attempts - misses == 1;
     }
 
-    /** Takes back the last send, which had no effect. It counts as queried, since there is no outcome to ask for. */
+    /**
+     * Uncounts the last send, which had no effect, and skips the status query, since there is no outcome to ask for.
+     */
     public SagaLogEntry parked(Duration nextDue, Sentence why) {
         return withCounts(attempts - 1, misses, uncountedSends, 1, sequence).unknown(nextDue, why);
     }
 
-    /**
-     * Takes the last send out of the count. Misses stay below attempts, which records that the request may have run.
-     */
+    /** Uncounts a send that may have run. Misses stay below attempts, so {@link #mayHaveRun} remains true. */
     public SagaLogEntry uncounted() {
         return withCounts(attempts - 1, Math.min(misses, attempts - 2), uncountedSends + 1, queries, sequence);
     }

@@ -9,12 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The stored state of a leased saga.
+ * The stored state of a leased saga, from which the planner decides its next transition.
  *
- * @param age since it was created or, if it takes a lock, since it got that; by the database's clock
+ * @param bizId the order number; empty for none
+ * @param age by the database's clock, since the saga was created or, if it locks its order, since it got the lock
  * @param crashes leases lost in a row without anything written
  * @param sequence sends of this saga so far
- * @param entries by request id
+ * @param entries the requests sent so far, to run steps or to compensate them, by request id
  */
 public record SagaSnapshot(
         SagaLease lease,

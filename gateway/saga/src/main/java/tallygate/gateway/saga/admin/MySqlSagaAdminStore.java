@@ -38,7 +38,11 @@ import tallygate.gateway.saga.sql.SagaStarts;
 import tallygate.gateway.saga.store.NewSaga;
 import tallygate.gateway.saga.store.SagaAdminStore;
 
-/** Saga queries and operator actions. Each action locks the saga's row first and writes an audit entry. */
+/**
+ * Saga queries and operator actions. Each action locks the saga's row first and writes an audit entry. It returns
+ * STALE, and changes nothing, if the saga's state does not allow it. A <i>held</i> saga is suspended until an operator
+ * decides. A <i>dead letter</i> is a request to a participant that was given up, for an operator to retry or skip.
+ */
 public final class MySqlSagaAdminStore implements SagaAdminStore {
     private final Transactor transactor;
     private final PayloadCipher cipher;
@@ -326,6 +330,7 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
         return rollBack(id, true, actor, reason);
     }
 
+    /** @param isChecked an operator has verified that the pivot, the step that cannot be undone, did not take effect */
     private ActionResult rollBack(SagaId id, boolean isChecked, Actor actor, String reason) {
         return onLocked(id, "saga-compensate", (session, locked) -> {
             SagaSnapshot saga = SagaRows.snapshot(session, cipher, locked.row());

@@ -15,14 +15,15 @@ import tallygate.gateway.alert.Incidents;
 import tallygate.gateway.saga.monitor.SagaMonitorStore.Failure;
 
 /**
- * Makes one incident of everything that a failing participant does to sagas. It begins when a request has been failing
- * for {@link #STALLED_AFTER}, or when a request was given up and another fails too. It lasts while a request is being
- * retried, or one that was given up awaits an operator. Not thread-safe.
+ * Groups the saga alerts that one failing participant (a service that saga steps call) causes under one alert, the
+ * incident. It begins when a request has been failing for {@link #STALLED_AFTER}, or when a request was given up and
+ * another fails too. It lasts while a request is being retried, or one that was given up within {@link #QUIET_AFTER}
+ * awaits an operator. Not thread-safe.
  */
 final class ParticipantIncidents {
     static final Duration STALLED_AFTER = Duration.ofSeconds(30);
 
-    /** After this long without a failure, what is left gets its own notifications, and cannot hide the next outage. */
+    /** An incident ends this long after its last failure, so it cannot hide the next. Its alerts then stand alone. */
     private static final Duration QUIET_AFTER = Duration.ofHours(1);
 
     private Map<String, List<Failure>> open = Map.of();
@@ -62,7 +63,7 @@ final class ParticipantIncidents {
                         .withFact(Incidents.PARTICIPANT, participant.get()));
             } else if (alert.kind().equals(AlertKind.SAGA_WAITING.code())
                     && alert.facts().containsKey("error")) {
-                // They go on waiting for a moment after their participant has returned.
+                // Sagas go on waiting for a moment after their participant has returned.
                 marked.add(Incidents.explainedBy(AlertKind.PARTICIPANT_FAILING, alert));
             } else {
                 marked.add(alert);

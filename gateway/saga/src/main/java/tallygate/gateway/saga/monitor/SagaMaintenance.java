@@ -25,7 +25,9 @@ import tallygate.gateway.saga.store.NewSaga;
 import tallygate.gateway.saga.store.SagaAdminStore;
 
 /**
- * Saga housekeeping. Every node adapts step timeouts; one node alerts on sagas that need an operator or stay unclaimed.
+ * Schedules the saga housekeeping. Every node adapts step timeouts, and derives alerts from the stored sagas: for
+ * requests that were given up (dead letters), suspended (held) sagas, unreviewed rollbacks, stalled steps, and sagas
+ * that no node can run. The node with the {@code saga-upkeep} lease, the <i>duty</i>, raises all of those alerts.
  */
 public final class SagaMaintenance {
     private static final Logger log = LoggerFactory.getLogger(SagaMaintenance.class);
@@ -44,10 +46,15 @@ public final class SagaMaintenance {
     private final MeasuredTimeouts timeouts;
     private final Alerts alerts;
     private final InstantSource clock;
+
+    /** The alerts that this node resolves once the stored sagas no longer justify them. */
     private final Set<AlertKey> raised = new HashSet<>();
+
     private final Set<AlertKey> raisedByWorker = ConcurrentHashMap.newKeySet();
 
+    /** The alerts that this node raises again at each update. */
     private final Set<AlertKey> raisedHere = new HashSet<>();
+
     private final ParticipantIncidents incidents = new ParticipantIncidents();
     private volatile Runnable updateSoon = () -> {};
     private volatile List<LocalTime> reminderTimes;
@@ -95,7 +102,7 @@ public final class SagaMaintenance {
     public void raise(Alert alert) {
         alerts.raise(alert);
         raisedByWorker.add(new AlertKey(alert.kind(), alert.subject()));
-        // The update tells whether it is a symptom, before the channels have finished gathering.
+        // Update before the channels send the alert, since a failing participant's incident may explain it.
         updateSoon.run();
     }
 
@@ -124,6 +131,7 @@ public final class SagaMaintenance {
         List<Alert> causes =
                 current.isEmpty() && incidents.isQuiet() ? List.of() : incidents.update(monitor.failures(OPEN_MAX));
         current.addAll(0, causes);
+        // Resolve the alerts that have ended since the last update.
         Set<AlertKey> active = new HashSet<>();
         current.forEach(alert -> active.add(new AlertKey(alert.kind(), alert.subject())));
 

@@ -23,7 +23,10 @@ import tallygate.gateway.saga.sql.SagaDefinitionStore;
 import tallygate.gateway.saga.sql.SagaRows;
 import tallygate.gateway.saga.store.NewSaga;
 
-/** Queries and leases for cluster-wide saga monitoring. */
+/**
+ * Finds the overdue, stalled and failing sagas about which {@link SagaMaintenance} raises alerts. It also leases
+ * <i>duties</i>, which are jobs that only one node may do at a time.
+ */
 public final class SagaMonitorStore {
     private static final String AWAITS_REFUND = ErrorColumns.is("l.last_error", Cause.REFUND_PENDING);
 
@@ -35,7 +38,7 @@ public final class SagaMonitorStore {
          GROUP BY saga_type, version
         """;
 
-    /** Waits for a refund or a paused route are no fault of a participant. */
+    /** Open requests that have failed before. Waits for a refund or a paused route are no participant's fault. */
     private static final String FAILING_REQUESTS = """
             FROM saga_instance s FORCE INDEX (k_active)
             STRAIGHT_JOIN saga_log l ON l.saga_id = s.saga_id
@@ -89,8 +92,8 @@ public final class SagaMonitorStore {
         """;
 
     /**
-     * A saga with a review had no refusal, so each of its steps that is not done was given up. One that was done too late
-     * has kept its error.
+     * The failed steps of rollbacks that await an operator's review. No participant refused such a saga, so each step
+     * that is not done was given up. A step that was done too late has kept its error.
      */
     private static final String ROLLED_BACK = """
         SELECT s.saga_type, s.version, l.step_seq, s.saga_id AS subject, 1 AS total,

@@ -18,9 +18,11 @@ import tallygate.gateway.saga.payment.OrderMoney.Delivered;
 import tallygate.gateway.task.EffectKeys;
 
 /**
- * Shares out an order's payments in one currency among its claims and acceptances, oldest first. The deliveries say
- * which payments a saga may use. The ledger says what is left of each, because it also knows the refunds that a route
- * does not select, or has not delivered yet.
+ * Works out how much of an order's money in one currency each saga has, and how much is free for another. The payments
+ * are shared out, oldest first, among <i>claims</i> (the prices that sagas have taken) and <i>acceptances</i> (money
+ * that an operator has kept by resolving a discrepancy). A saga may use only payments that a route has delivered to its
+ * type. The ledger says what is left of each, because it also knows the refunds that a route does not select, or has
+ * not delivered yet.
  *
  * <p>A claim shrinks when the payments behind it are refunded. Example: an order of 50.00 is paid, completed and
  * refunded. A new payment of 50.00 then pays a second saga, although the net money is no more than the first one took.
@@ -29,12 +31,12 @@ final class MoneyShares {
     private final OrderMoney money;
     private final String sagaType;
     private final String currency;
-    /** Those that have delivered to the saga type. Another account's equal order number is another order. */
+    /** The accounts that have paid this saga type. The same order number at another account is another order. */
     private final Set<String> accounts;
 
     private final Map<String, String> paymentByKey = new HashMap<>();
     private final List<Booked> entries;
-    /** By payment id. */
+    /** By payment id, the minor units that are neither refunded nor shared out yet. */
     private final Map<String, Long> left = new HashMap<>();
 
     private final Map<Claim, Long> shares = new HashMap<>();
@@ -58,6 +60,7 @@ final class MoneyShares {
         shareOut();
     }
 
+    /** What a further saga can take: the rest of the delivered payments, at most the order's untaken net money. */
     long unclaimed() {
         long ofPayments = payments(sagaType, Long.MAX_VALUE).keySet().stream()
                 .mapToLong(this::leftOf)
@@ -81,6 +84,7 @@ final class MoneyShares {
         return shares.getOrDefault(claim, 0L);
     }
 
+    /** True if a chargeback stands against a payment that the claim may use, or against no known payment. */
     boolean isDisputed(Claim claim) {
         Set<String> own = payments(claim.sagaType(), claim.lastDelivered()).keySet();
         Set<String> all = collections().map(Booked::paymentId).collect(Collectors.toSet());
@@ -92,7 +96,10 @@ final class MoneyShares {
                 < 0;
     }
 
-    /** After an account is renamed, its payments go on under the new name. */
+    /**
+     * The ledger entries of {@link #accounts}. A delivered payment's entries under another account count too, since an
+     * account may have been renamed, unless the ledger has payments under both names.
+     */
     private List<Booked> ownEntries() {
         Set<String> ids = money.deliveredTo(sagaType).map(this::paymentOf).collect(Collectors.toSet());
         Set<String> paid = money.booked().stream()
@@ -139,7 +146,10 @@ final class MoneyShares {
         delivered.forEach((payment, amount) -> left.merge(payment, amount, Math::min));
     }
 
-    /** An acceptance counts from the time of its payment, so a claim that was made later cannot reach behind it. */
+    /**
+     * Serves the claims, oldest first. Accepted money is set aside before a claim that was made after a later delivery,
+     * so that claim cannot use it. An accepted surplus is set aside only after the first claim.
+     */
     private void shareOut() {
         long accepted = acceptedThrough(Acceptance.Undone.class);
         long surplus = acceptedThrough(Acceptance.Surplus.class);
@@ -181,8 +191,8 @@ final class MoneyShares {
     }
 
     /**
-     * By the provider's clock. A statement calls the later of two payments the second one, but its webhook may have
-     * come first and paid the saga. The money that is left over is then the earlier payment's.
+     * Compares two payments by the provider's clock. A statement calls the later of two payments the surplus, but its
+     * webhook may have come first and paid the saga. The money that is left over is then the earlier payment's.
      */
     private boolean isNoLater(String key, String otherKey) {
         return timeOf(key)
@@ -197,7 +207,7 @@ final class MoneyShares {
                 .findFirst();
     }
 
-    /** Leaves what came later under the same payment id, such as a further capture. */
+    /** Sets aside the payments up to this delivery, but not what came later under the same id, such as a capture. */
     private void takeAccepted(long lastDelivered) {
         Map<String, Long> all = payments(sagaType, Long.MAX_VALUE);
         payments(sagaType, lastDelivered)

@@ -15,18 +15,25 @@ import tallygate.gateway.ledger.Money;
 import tallygate.gateway.task.EffectKeys;
 
 /**
- * One order's money, as its sagas see it. Has no side effects.
+ * Answers what one order's money means for its sagas: how much a waiting saga can take, and whether a saga still has
+ * what it took. A saga takes its price by making a <i>claim</i> on the payments delivered so far. Example: of 80.00
+ * paid, one saga claims 50.00, which leaves 30.00 unclaimed for the next. {@code MoneyShares} does the arithmetic. Has
+ * no side effects.
  *
  * @param delivered what routes have delivered to the order's sagas, oldest first
  * @param booked the order's ledger entries
- * @param claims those of running and completed sagas, oldest first
+ * @param claims the claims of running and completed sagas, oldest first
  * @param acceptances the order's discrepancies that an operator has ended by keeping the money
  */
 public record OrderMoney(
         List<Delivered> delivered, List<Booked> booked, List<Claim> claims, List<Acceptance> acceptances) {
     public static final OrderMoney NONE = new OrderMoney(List.of(), List.of(), List.of(), List.of());
 
-    /** @param account with the route's name if an additional route has delivered it */
+    /**
+     * A ledger entry that a route has delivered to the sagas of one type. Ids grow in the order of delivery.
+     *
+     * @param account {@code account@route} if an additional route has delivered it
+     */
     public record Delivered(
             long id, String sagaType, String account, String effectKey, String paymentId, long task, Money amount) {
         /** The entry's key in the ledger, which is the same through every route. */
@@ -42,7 +49,7 @@ public record OrderMoney(
     /** @param lastDelivered the id of the newest delivered entry when the saga took the money */
     public record Claim(long sagaRow, String sagaType, Money amount, long lastDelivered) {}
 
-    /** Covers one payment and what is left of those before it. */
+    /** An operator's decision to keep one payment and what is left of those before it, so no later saga gets them. */
     public sealed interface Acceptance {
         /** Of {@code paid-but-undone}, which names the task of the newest payment. */
         record Undone(long task) implements Acceptance {}
@@ -66,7 +73,7 @@ public record OrderMoney(
         return share < claim.amount().minor() && (share == 0 || shares.isDisputed(claim));
     }
 
-    /** The claim with the payments that came after it, if they cover it in full. */
+    /** The claim extended to the payments that came after it was made; empty unless it then has its full amount. */
     public Optional<Claim> renewed(Claim claim) {
         var renewed = new Claim(claim.sagaRow(), claim.sagaType(), claim.amount(), lastDelivered());
         var after = new OrderMoney(
@@ -99,8 +106,9 @@ public record OrderMoney(
     }
 
     /**
-     * Whether no saga needed any of this payment when it was made. It is no surplus if all of it replaces money that
-     * went back later, as when the first of two payments is refunded, or money that was voided.
+     * True if no saga needed any of this payment when it was made, and some of it is still left. Example: a saga has
+     * taken 50.00, and another 50.00 comes. That is a surplus, until the first payment is refunded or voided and the
+     * second replaces it.
      */
     public boolean isSurplus(Delivered payment) {
         String currency = payment.amount().currency();
@@ -117,6 +125,7 @@ public record OrderMoney(
                 .noneMatch(money -> new MoneyShares(money, payment.sagaType(), currency).isUnused(payment))) {
             return false;
         }
+        // Let every claim use every payment, and leave out money that went back before this one came. Is any left?
         Set<String> later = delivered.stream()
                 .filter(other -> other.id() > payment.id())
                 .map(Delivered::ledgerKey)
@@ -170,7 +179,7 @@ public record OrderMoney(
                 currency);
     }
 
-    /** Providers date a movement to the second. */
+    /** True if money went back at or after this time, allowing one second for the providers' rounding. */
     public boolean hasLostMoneySince(Instant time) {
         return booked.stream()
                 .anyMatch(entry -> entry.amount().minor() < 0

@@ -12,11 +12,16 @@ import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.gateway.saga.SagaStatus;
 
 /**
- * Decides whether a saga that has rolled back leaves its customer with nothing for their money. Has no side effects.
+ * Decides whether a saga that has rolled back leaves its customer with nothing for their money, which the caller
+ * reports as {@code paid-but-undone}. If a payment started the saga, the money in question is what is left of that
+ * payment. If the saga awaited its payment, it is the order's money that no other saga has claimed. Money is
+ * <i>accepted</i> once an operator has resolved a report about it and kept it. Has no side effects.
  *
+ * @param task the task that started the saga; empty if the API did
  * @param startedBy empty unless a payment has started the saga
  * @param others the order's other sagas of this type, and of the types that were given the same money
  * @param step the step that did not succeed
+ * @param money the order's ledger entries, with what sagas have claimed and operators have accepted
  */
 public record UndoneSaga(
         SagaSnapshot saga,
@@ -30,15 +35,20 @@ public record UndoneSaga(
     public record Other(long row, SagaId id, SagaStatus status, OptionalLong task) {}
 
     public sealed interface Verdict {
+        /** The order holds money, so the caller opens or updates this discrepancy. */
         record Report(DiscrepancyFinding finding) implements Verdict {}
 
-        /** Another saga is under way, and may yet fulfil the order. */
+        /** Another saga is under way and may yet fulfil the order, so the caller checks again later. */
         record Undecided() implements Verdict {}
 
-        /** @param hadMoney it was refunded or moved, and a refund can still fail */
+        /**
+         * The order holds none of the money, so the caller closes the report.
+         *
+         * @param hadMoney money was refunded or moved. A refund can still fail, so the caller keeps checking
+         */
         record NoMoney(boolean hadMoney) implements Verdict {}
 
-        /** A later saga has ended, and answers for the money now. */
+        /** A later saga has ended and answers for the money now, so the caller closes this saga's report. */
         record Superseded(Other by) implements Verdict {}
     }
 
@@ -51,7 +61,8 @@ public record UndoneSaga(
     }
 
     public Verdict verdict() {
-        // Each payment that starts a saga is a purchase of its own, such as a subscription's renewal.
+        // Each payment that starts a saga is a purchase of its own, such as a subscription's renewal. So only sagas
+        // with the same starting task (or both with none) count, and completed ones that the API started.
         List<Other> forSameMoney = others.stream()
                 .filter(other ->
                         other.task().equals(task) || (other.task().isEmpty() && other.status() == SagaStatus.COMPLETED))

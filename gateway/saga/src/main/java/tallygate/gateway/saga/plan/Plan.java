@@ -12,7 +12,7 @@ import tallygate.gateway.saga.StepStatus;
 import tallygate.gateway.saga.store.Transition;
 
 /**
- * The next transition to commit and the calls that follow it.
+ * What {@link SagaPlanner} has decided for one saga: a transition to commit, and the participant calls after it.
  *
  * @param after the saga as it is once the transition is committed
  * @param calls must not be sent before the commit
@@ -27,7 +27,7 @@ public record Plan(Transition transition, SagaSnapshot after, List<PlannedCall> 
                 && transition.leaseAction() instanceof Transition.LeaseAction.Keep;
     }
 
-    /** True if the plan has sends and the stored saga records each as open, which proves that it was committed. */
+    /** Settles an unknown commit: true if the plan has sends and the stored saga has each as open, so it committed. */
     public boolean hasSendsIn(SagaSnapshot stored) {
         List<SagaLogEntry> sends = sends();
         return !sends.isEmpty()

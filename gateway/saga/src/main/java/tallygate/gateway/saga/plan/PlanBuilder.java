@@ -17,7 +17,11 @@ import tallygate.gateway.saga.Step;
 import tallygate.gateway.saga.StepStatus;
 import tallygate.gateway.saga.store.Transition;
 
-/** Accumulates the planner's decisions for one saga. */
+/**
+ * Collects the decisions of {@link SagaPlanner} for one saga into a {@link Plan}: a status, changed requests, calls to
+ * make, and what becomes of the lease. A <i>request</i> runs one step or compensates it, and may be sent many times. A
+ * <i>dead letter</i> hands a request that was given up to an operator.
+ */
 final class PlanBuilder {
     private static final int MAX_QUERIES = 20;
 
@@ -72,7 +76,7 @@ final class PlanBuilder {
         why = reason;
     }
 
-    /** Records that the saga is rolled back although no participant refused it. */
+    /** Records that the saga rolls back although no participant refused it, so an operator must review it. */
     void markAbandoned() {
         isAbandoned = true;
     }
@@ -153,7 +157,7 @@ final class PlanBuilder {
         saga = saga.with(after);
     }
 
-    /** @param lease held while calls are in flight */
+    /** Keeps the lease while calls are in flight. Otherwise releases the saga until its next request is due. */
     Plan plan(Duration lease) {
         boolean isAwaited = isAnyInFlight || !calls.isEmpty();
         return plan(
@@ -167,7 +171,7 @@ final class PlanBuilder {
         return plan(new Transition.LeaseAction.Keep(lease));
     }
 
-    /** Commits a pending status change first, so that no transition skips a state. */
+    /** Ends the saga. A status change made earlier in this plan is committed first, so that no state is skipped. */
     Plan end(SagaStatus status, Duration lease) {
         if (saga.status() != from) {
             return plan(new Transition.LeaseAction.Keep(lease));
@@ -176,6 +180,7 @@ final class PlanBuilder {
         return plan(new Transition.LeaseAction.End());
     }
 
+    /** Suspends the saga until an operator decides. */
     Plan hold(Sentence reason) {
         why = reason;
         return plan(new Transition.LeaseAction.Hold(reason));

@@ -9,13 +9,18 @@ import tallygate.gateway.saga.RetryDelays;
 import tallygate.gateway.saga.SagaLogEntry;
 import tallygate.gateway.saga.StepStatus;
 
-/** Maps a participant's reply to the request's next state. Has no side effects. */
+/**
+ * Turns a participant's reply into the next state of a saga's request: settled, or due again after a delay. It also
+ * decides whether the send uses an attempt of the retry schedule. A timeout does. A 503 to a step's first send does
+ * not, so the saga waits out an outage until its time limit. Has no side effects.
+ */
 public final class ReplyClassifier {
     private static final Duration MIN_WAIT = Duration.ofMillis(100);
     private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
     private ReplyClassifier() {}
 
+    /** @param sagaAge the part of the saga's age that counts towards {@code timeLimit} */
     public static SagaLogEntry after(PlannedCall call, Reply reply, Duration sagaAge, Duration timeLimit) {
         SagaLogEntry entry = call.entry();
         if (call.step().awaitsPayment() && reply instanceof Reply.Accepted(String url, Duration wait)) {
@@ -77,8 +82,8 @@ public final class ReplyClassifier {
     }
 
     /**
-     * A published request has no result. While nobody can take it, it waits as long as after a 202, and its send uses no
-     * attempt. Otherwise it is sent again at once, if an attempt is left.
+     * Handles a request that was published to a broker and has no result in time. While no consumer can take it, it
+     * waits as long as after a 202, and uses no attempt. Otherwise it is sent again at once, if an attempt is left.
      *
      * @param entry already counts this query
      */
@@ -100,8 +105,8 @@ public final class ReplyClassifier {
     }
 
     /**
-     * A step that has met nothing but the outage waits for its participant until the time limit, without spending
-     * attempts. Other requests get {@link SagaLogEntry#FREE_MISSES}.
+     * The participant was unavailable and did nothing. A step that has met only this outage waits until the time limit
+     * without using attempts. Other requests get {@link SagaLogEntry#FREE_MISSES} sends that use none.
      */
     private static SagaLogEntry unavailable(
             SagaLogEntry entry, Reply.Later reply, RetryDelays delays, Duration sagaAge, Duration timeLimit) {
@@ -115,9 +120,7 @@ public final class ReplyClassifier {
                 : missed;
     }
 
-    /**
-     * Like {@link #unavailable}, but the send may have taken effect, so a step is compensated if the saga rolls back.
-     */
+    /** Like {@link #unavailable}, but the send may have taken effect, as after a 502, so a rollback compensates it. */
     private static SagaLogEntry unanswered(
             SagaLogEntry entry, Sentence error, RetryDelays delays, Duration sagaAge, Duration timeLimit) {
         if (entry.direction() == Direction.FORWARD && entry.isFirstAttempt()) {

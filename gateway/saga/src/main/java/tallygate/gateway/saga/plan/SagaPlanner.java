@@ -14,7 +14,14 @@ import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.saga.Step;
 import tallygate.gateway.saga.StepStatus;
 
-/** Decides a saga's next transition and calls. Has no side effects, so it is tested without a database or clock. */
+/**
+ * Decides a saga's next transition and calls. Has no side effects, so it is tested without a database or clock.
+ *
+ * <p>Steps run stage by stage, and the steps of one stage run together. If a step is refused, or attempts or time run
+ * out, the saga compensates the steps that may have run, in reverse order. If it may not roll back, as after its
+ * <i>pivot</i> (the step that cannot be undone), the failed request becomes a <i>dead letter</i> for an operator, and
+ * the saga is <i>held</i>: suspended until the operator decides.
+ */
 public final class SagaPlanner {
     private SagaPlanner() {}
 
@@ -111,6 +118,7 @@ public final class SagaPlanner {
                 .paymentStep()
                 .filter(step -> !builder.saga().hasStatus(Direction.FORWARD, step, StepStatus.DONE))
                 .isPresent();
+        // An operator reviews a rollback that no participant's refusal has caused.
         if (!isUnpaid
                 && builder.saga().entries().values().stream().noneMatch(entry -> entry.status() == StepStatus.FAILED)) {
             builder.markAbandoned();
@@ -180,6 +188,7 @@ public final class SagaPlanner {
         return builder.end(isFullyCompensated ? SagaStatus.COMPENSATED : SagaStatus.COMPENSATION_FAILED, lease);
     }
 
+    /** @return true once each of these compensations has succeeded or been given up, so the next stage may begin */
     private static boolean compensateStage(PlanBuilder builder, List<Step> together) {
         boolean isOver = true;
         for (Step step : together) {

@@ -45,6 +45,7 @@ final class ParticipantInvoker {
     record Result(Reply reply, Duration took) {}
 
     Result call(SagaDefinition definition, SagaCatalog catalog, SagaSnapshot saga, PlannedCall call) {
+        // If the saga's payment was refunded or is in doubt, the gateway replies in place of the participant.
         Optional<Reply> veto = catalog.payments().flatMap(payments -> payments.veto(definition, saga, call));
         if (veto.isPresent()) {
             return new Result(veto.get(), Duration.ZERO);
@@ -70,7 +71,10 @@ final class ParticipantInvoker {
         return new Result(reply, took);
     }
 
-    /** Only steps that wait without spending attempts are held back. All other calls have a limited number of sends. */
+    /**
+     * Applies the circuit breaker only to a step that has not used an attempt, since it waits out an outage for free.
+     * Status queries, compensations and retries have a limited number of sends, so they always go through.
+     */
     private Reply throughBreaker(PlannedCall call, Supplier<Reply> send) {
         SagaLogEntry entry = call.entry();
         if (call.kind() == PlannedCall.Kind.ASK

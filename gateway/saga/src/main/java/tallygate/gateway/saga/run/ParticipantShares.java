@@ -15,7 +15,8 @@ import tallygate.callback.saga.Reply;
 import tallygate.gateway.saga.plan.PlannedCall;
 
 /**
- * Bounds the slots that the sagas calling one participant hold on this node. Thread-safe.
+ * Keeps one hanging participant (a service that saga steps call) from blocking all sagas on this node. Each executing
+ * saga takes one of the node's <i>slots</i>, and this class limits how many are calling one participant. Thread-safe.
  *
  * <p>A participant earns a slot with each response, so one that works may fill them all. It loses half of what it has
  * earned with each unknown outcome, and the rest after a second without a response. Beyond that, it gets no more slots

@@ -32,8 +32,9 @@ import tallygate.gateway.task.EffectKeys;
 import tallygate.signature.LetterCase;
 
 /**
- * The step {@code await-payment}. The planner sees a participant that is still working and wants to be asked again at
- * the deadline, so the saga is released until then. A delivered payment makes that question due at once.
+ * Runs the saga step {@code await-payment}, which waits until the order is paid, and {@linkplain #veto stops} later
+ * steps if the money has gone back. To the planner, the step is a participant that is still working and wants to be
+ * asked again at the deadline, so the saga is released until then. A delivered payment makes the saga due at once.
  */
 public final class PaymentStep {
     private static final Logger log = LoggerFactory.getLogger(PaymentStep.class);
@@ -49,12 +50,13 @@ public final class PaymentStep {
     private final SagaPaymentStore store;
     private final Function<String, PaymentFeed> feeds;
 
-    /** @param feeds by the name of a definition */
+    /** @param feeds by saga definition name, the routes and accounts from which its payments come */
     public PaymentStep(SagaPaymentStore store, Function<String, PaymentFeed> feeds) {
         this.store = store;
         this.feeds = feeds;
     }
 
+    /** Done once the saga has taken its price, Accepted while it must wait, and Failed if it cannot go on. */
     public Reply check(SagaDefinition definition, SagaSnapshot saga, Step step) {
         try {
             JsonValue context = StepInput.context(definition, saga);
@@ -71,11 +73,11 @@ public final class PaymentStep {
     }
 
     /**
-     * Stops or delays a step because of its money, as the last thing before it is sent. The send is committed by then,
-     * so a refund that arrives later finds a pivot that may have taken effect.
+     * Fails or delays a step if the saga's money has gone back or may do so, as the last thing before the step is sent.
+     * The send is committed by then, so a refund that arrives later finds a step that may have taken effect.
      *
-     * <p>The pivot is checked before every send; without a pivot, the last stage is. A step before it is checked only
-     * when it is repeated, so a saga that runs smoothly is checked once.
+     * <p>The <i>pivot</i>, the step that cannot be undone, is checked before every send; without a pivot, the last
+     * stage is. An earlier step is checked only when it is repeated, so a saga that runs smoothly is checked once.
      *
      * @return the reply in place of the participant's; empty if the call is to be made
      */
@@ -110,6 +112,7 @@ public final class PaymentStep {
         return SendDelay.REFUND_PENDING.reply();
     }
 
+    /** What has become of the money that the saga awaited, or that started it. KEPT if it has no such money. */
     private SagaPaymentStore.Standing standing(SagaDefinition definition, SagaSnapshot saga) {
         PaymentFeed feed = feeds.apply(saga.type());
         Optional<Step> wait = definition.paymentStep();

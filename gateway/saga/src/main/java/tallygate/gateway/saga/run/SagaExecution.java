@@ -15,7 +15,11 @@ import tallygate.gateway.saga.store.SagaTransitionStore;
 import tallygate.gateway.saga.store.Transition;
 import tallygate.gateway.saga.store.TransitionResult;
 
-/** Executes one saga while its lease is valid: commit, call, await replies. Not thread-safe, and owns no thread. */
+/**
+ * Executes one saga while its lease is valid. It repeats: plan the next transition, commit it, send its calls, and
+ * await their replies. After a commit with an unknown outcome, it rereads the saga and sends the calls only if they
+ * were recorded. Not thread-safe, and owns no thread: the caller calls {@link #proceed} again after each reply.
+ */
 final class SagaExecution {
     private static final Logger log = LoggerFactory.getLogger(SagaExecution.class);
     private static final int ROUNDS_MAX = 8;
@@ -116,7 +120,8 @@ final class SagaExecution {
     }
 
     /**
-     * A slow database is no crash. A transition that it refuses does count as one, so that the saga is held in the end.
+     * Gives up the lease, so that its expiry does not count as a crash when the database was only slow. If the database
+     * refused the transition, the expiry does count, so that repeated refusals suspend the saga for an operator.
      */
     private Next giveBack() {
         try {

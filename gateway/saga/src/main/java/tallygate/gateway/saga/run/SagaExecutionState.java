@@ -24,7 +24,11 @@ import tallygate.gateway.saga.plan.SendDelay;
 import tallygate.gateway.saga.store.Transition;
 import tallygate.gateway.text.ErrorText;
 
-/** The in-memory state of an executing saga: its next plan and the replies received. Recovery does not depend on it. */
+/**
+ * The in-memory state of an executing saga: its calls in flight, and the replies that are not stored yet. {@link #plan}
+ * adds those replies to the planner's next transition, so one commit writes both. Recovery after a crash does not
+ * depend on this state.
+ */
 public final class SagaExecutionState {
     private final SagaDefinition definition;
     private final Duration lease;
@@ -55,7 +59,7 @@ public final class SagaExecutionState {
         this.crashesMax = crashesMax;
     }
 
-    /** Keeps pauses out of the time limit. They are read only for a saga that would otherwise be late. */
+    /** Keeps pauses, such as a paused route's, out of the time limit. They are read only once the saga seems late. */
     SagaExecutionState withPauses(Function<SagaSnapshot, Duration> source) {
         pausedTime = source;
         return this;
@@ -130,7 +134,7 @@ public final class SagaExecutionState {
                         && reportsProgress.test(call.step())
                 ? ReplyClassifier.stillRunning(current, url, wait, definition.workingTime(saga), definition.timeLimit())
                 : ReplyClassifier.after(current, reply, definition.workingTime(saga), definition.timeLimit());
-        // A send that is put off again and again would fill the timeline, and so would the checks of a queue.
+        // Note a wait only when its error changes: a postponed send or a polled queue would fill the saga's timeline.
         boolean isWait = (reply instanceof Reply.Later later && SendDelay.is(later))
                 || (call.kind() == PlannedCall.Kind.ASK && QueuedStep.isQueue(before.statusUrl()));
         if (!isWait || !ErrorText.of(after.error()).equals(ErrorText.of(before.error()))) {

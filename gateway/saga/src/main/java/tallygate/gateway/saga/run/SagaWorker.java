@@ -32,7 +32,11 @@ import tallygate.gateway.saga.store.StartResult;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.trace.Spans;
 
-/** Claims due sagas, executes them on virtual threads and releases them when they must wait. */
+/**
+ * Claims due sagas, executes them on virtual threads and releases them when they must wait. Each executing saga takes
+ * one of {@code concurrency} <i>slots</i>. The worker also starts new sagas, and stores the step results that
+ * participants send through a broker.
+ */
 public final class SagaWorker implements AutoCloseable, StepResults {
     private static final Logger log = LoggerFactory.getLogger(SagaWorker.class);
     private static final int CLAIM_MAX = 100;

@@ -28,14 +28,17 @@ import tallygate.gateway.saga.payment.OrderMoney;
 import tallygate.gateway.task.EffectKeys;
 
 /**
- * The table {@code checkout_check}: reports a completed checkout whose payment an operator has voided or moved, a refund
- * that the shop may not know of, and a further payment that no saga takes. Each row is about one delivery, so what
- * happened before the upgrade is left alone.
+ * Opens a discrepancy if an order's money changes after its <i>checkout</i>, a saga that awaits a payment, has taken
+ * its price. It reports a further payment that no saga takes, a payment that an operator has voided or moved, and a
+ * refund that the shop may not know of. It closes the discrepancy when the money and the sagas agree again.
+ *
+ * <p>Each row of {@code checkout_check} schedules the check of one entry that a route has delivered to the sagas.
+ * Entries without a row, such as those from before an upgrade, are left alone.
  */
 final class CompletedCheckouts {
     private static final int BATCH = 100;
 
-    /** The shop may be about to start the order's next saga. */
+    /** A further payment is checked only after this delay, since the shop may be about to start another saga. */
     private static final Duration FOR_NEXT_SAGA = Duration.ofMinutes(10);
 
     /** A route need not deliver refunds, so the ledger is read again while a discrepancy is open. */
@@ -59,8 +62,9 @@ final class CompletedCheckouts {
         """;
 
     /**
-     * Whether an entry came before a saga had completed. Providers date to the second, and some give a refund the time
-     * of its payment.
+     * Finds the entry if it was booked, or made at the provider, before the saga completed. The provider's time needs a
+     * margin and must follow the last payment's: providers date to the second, and some give a refund its payment's
+     * time.
      */
     private static final String CAME_BEFORE = """
         SELECT 1
@@ -87,7 +91,7 @@ final class CompletedCheckouts {
         this.discrepancies = discrepancies;
     }
 
-    /** Has a delivered entry checked, unless it only returns money that had gone back. */
+    /** Schedules the check of a delivered entry, unless the entry only returns money that had gone back. */
     static void watch(OrderSagas order, String sagaType, String effectKey, long deltaMinor) throws SQLException {
         if (deltaMinor < 0 || OrderMoney.effectOf(effectKey).collects()) {
             order.session()
@@ -100,7 +104,7 @@ final class CompletedCheckouts {
         }
     }
 
-    /** Call it when a saga takes its price. An order with one payment costs no statement. */
+    /** Schedules checks of the order's payments when a saga takes its price. A single entry costs no statement. */
     static void watchEarlier(OrderSagas order, String sagaType, OrderMoney money) throws SQLException {
         for (OrderMoney.Delivered payment : money.delivered()) {
             if (money.delivered().size() > 1
@@ -130,6 +134,7 @@ final class CompletedCheckouts {
         return due.size() == BATCH;
     }
 
+    /** Opens or closes the entry's discrepancy. The check repeats while that is open or a saga is under way. */
     private int check(OrderSagas order, Due due, PaymentFeed feed) throws SQLException {
         JdbcSession session = order.session();
         Optional<Reported> reported = session.prepare(REPORTED, due.row())
@@ -169,7 +174,10 @@ final class CompletedCheckouts {
                 : session.update(FORGET, due.row());
     }
 
-    /** After a rollback, {@link UndoneSagas} reports the money. A saga that waits may still take it as a part. */
+    /**
+     * Reports a payment that no saga needed, if the newest saga has completed. After a rollback {@link UndoneSagas}
+     * reports the money instead, and a saga that still waits may take it as a part of its price.
+     */
     private static Optional<DiscrepancyFinding> surplus(
             OrderSagas order, Due due, OrderMoney money, OrderMoney.Delivered payment, boolean countsTests)
             throws SQLException {
@@ -201,8 +209,8 @@ final class CompletedCheckouts {
     }
 
     /**
-     * Equal payments may be delivered in any order. Statements and order reports call the provider's later one the
-     * surplus, and a second discrepancy about the other would have both refunded.
+     * Chooses which of several equal payments to name as the surplus. They may be delivered in any order, but
+     * statements and order reports name the provider's later one. Naming the other here would have both refunded.
      */
     private static Purchase inProvidersOrder(
             Purchase own, List<Purchase> purchases, OrderMoney money, OrderMoney.Delivered payment) {
@@ -220,6 +228,7 @@ final class CompletedCheckouts {
                 .count());
     }
 
+    /** Reports a completed saga that lacks part of its price because an operator voided or moved a payment. */
     private static Optional<DiscrepancyFinding> shortfall(
             OrderSagas order, Due due, OrderMoney money, OrderMoney.Delivered correction) throws SQLException {
         String account = EffectKeys.account(correction.account());
@@ -248,7 +257,10 @@ final class CompletedCheckouts {
         return Optional.empty();
     }
 
-    /** A refund or dispute after the goods have left is normal, if a route tells the shop. */
+    /**
+     * Reports a refund or dispute of a completed saga's money if it came before completion, or if no route tells the
+     * shop of it. Otherwise it is normal.
+     */
     private static Optional<DiscrepancyFinding> unknownRefund(
             OrderSagas order, Due due, OrderMoney money, OrderMoney.Delivered refund, PaymentFeed feed)
             throws SQLException {
@@ -285,8 +297,9 @@ final class CompletedCheckouts {
     }
 
     /**
-     * Call it when a saga takes its price. A newer saga that queues behind it may be the changed order that the customer
-     * has paid for. That is reported until the newer one takes a price too. An order with one saga costs no statement.
+     * Call when a saga takes its price. Reports each newer saga that is queued behind it, since that may be the changed
+     * order which the customer paid for. The report closes when the newer saga takes a price too. An order with one
+     * saga costs no statement.
      */
     void reportQueued(OrderSagas order, SagaSnapshot saga, OrderMoney money) throws SQLException {
         Optional<OrderMoney.Delivered> payment = money.delivered().stream()
@@ -318,7 +331,7 @@ final class CompletedCheckouts {
         }
     }
 
-    /** The provider's own events correct a payment too, as a partial capture does. */
+    /** True if an operator has changed the payment. Providers correct payments too, as with a partial capture. */
     private static boolean isByOperator(JdbcSession session, String account, OrderMoney.Delivered correction)
             throws SQLException {
         String id = OrderMoney.effectOf(correction.effectKey()).lookupKey();

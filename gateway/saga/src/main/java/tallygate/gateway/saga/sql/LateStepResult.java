@@ -22,8 +22,9 @@ import tallygate.gateway.saga.store.NewSaga;
 import tallygate.gateway.saga.store.Transition;
 
 /**
- * Stores a {@code done} for a request that its saga no longer waits for. It closes the request's own dead letter, and
- * never reverses a rollback. What is now done twice, or will not be undone, is reported. The caller has locked the saga.
+ * Stores a participant's {@code done} for a request that its saga no longer waits for. If the request was given up and
+ * awaits an operator (a <i>dead letter</i>), the saga can go on. A rollback is never reversed. A step that may now be
+ * done twice, or that no compensation will undo, opens {@code late-result}. The caller has locked the saga.
  */
 final class LateStepResult {
     private static final Actor PARTICIPANT = new Actor("participant", "result");
@@ -52,7 +53,7 @@ final class LateStepResult {
         this.request = Objects.requireNonNull(saga.entries().get(requestId));
     }
 
-    /** @return false if the request was known to be done */
+    /** @return false if the request was known to be done, so nothing was stored */
     boolean store(String response) throws SQLException {
         if (session.prepare(IS_REPEAT, saga.id().value(), request.requestId()).exists()) {
             return false;
@@ -79,6 +80,9 @@ final class LateStepResult {
                         .exists();
     }
 
+    /**
+     * Handles a step that the saga has given up: reports it if no compensation undoes it, or an operator skipped that.
+     */
     private void storeGivenUp(String response) throws SQLException {
         Optional<SagaLogEntry> compensation = saga.entry(Direction.COMPENSATION, request.seq());
         if (compensation.isPresent()) {
@@ -104,7 +108,10 @@ final class LateStepResult {
                         Optional.of(request), request.settled(status, response, error), stepName())));
     }
 
-    /** Also fences a node that is compensating earlier steps, since it would end the saga as failed. */
+    /**
+     * Resumes the saga if no dead letter is left. That also takes the lease from a node that is compensating earlier
+     * steps, since it would end the saga as failed.
+     */
     private void resume() throws SQLException {
         SagaStatus next = saga.status();
         if (!session.prepare(SagaAdminSql.OPEN_LETTERS_OF, saga.id().value()).exists()) {

@@ -16,7 +16,11 @@ import tallygate.gateway.saga.payment.StartingPayment;
 import tallygate.gateway.saga.sql.SagaPaymentStore.Standing;
 import tallygate.gateway.task.EffectKeys;
 
-/** Finds what has become of a saga's money, just before a step is sent. */
+/**
+ * Finds out, just before a step is sent, whether a saga still has its money or it was refunded or disputed. KEPT lets
+ * the step go ahead, the two GONE_BACK results fail it, and the others delay it. The money is either the saga's
+ * <i>claim</i>, the price that it took when its awaited payment came, or the payment that started it.
+ */
 final class MoneyStandings {
     private static final String RENEW_CLAIM =
             "UPDATE saga_claim SET last_payment = ? WHERE saga_row = ? AND last_payment = ?";
@@ -47,6 +51,10 @@ final class MoneyStandings {
         });
     }
 
+    /**
+     * Judges the claim as if the pending refunds had succeeded. If its money has gone back but later payments cover it,
+     * the claim is extended to those. Example: 50.00 is claimed, paid again, and refunded once; the saga goes on.
+     */
     private static Standing standing(
             JdbcSession session, OrderMoney money, OrderMoney.Claim claim, List<OrderMoney.Booked> pending)
             throws SQLException {
@@ -108,6 +116,7 @@ final class MoneyStandings {
                         : afterRestore(session, saga, examine.run(session)));
     }
 
+    /** Marks a saga that may have shipped in the time that a database restore has lost, for an operator to decide. */
     private static Standing afterRestore(JdbcSession session, SagaSnapshot saga, Standing standing)
             throws SQLException {
         return standing == Standing.GONE_BACK

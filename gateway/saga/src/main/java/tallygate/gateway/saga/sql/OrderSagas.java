@@ -22,8 +22,9 @@ import tallygate.gateway.saga.payment.OrderMoney;
 import tallygate.gateway.task.EffectKeys;
 
 /**
- * The sagas of one order, locked for a transaction. Whatever gives, claims or reports the order's money takes this lock
- * first, so a payment and a rollback cannot miss each other, and two sagas cannot claim one payment.
+ * The sagas of one order, locked for a transaction, and the queries for the order's money. Whatever gives, claims or
+ * reports that money takes this lock first, so a payment and a rollback cannot miss each other, and two sagas cannot
+ * claim one payment. A saga <i>claims</i> its price when its awaited payment has come.
  */
 public record OrderSagas(JdbcSession session, byte[] order, List<OrderSagas.Saga> sagas) {
     private static final String SAGAS =
@@ -38,7 +39,10 @@ public record OrderSagas(JdbcSession session, byte[] order, List<OrderSagas.Saga
         SELECT account, effect_key, COALESCE(corrects, effect_key) AS effect, payment_id, delta_minor, currency, occurred_at
           FROM ledger_entry FORCE INDEX (k_order) WHERE order_id = ? AND is_test <= ?
         """;
-    /** Claims and acceptances in one statement, since every paid checkout reads them. An acceptance has a kind. */
+    /**
+     * Reads claims, and <i>acceptances</i>: discrepancies that an operator resolved by keeping the money. Only the
+     * latter have a kind. It is one statement, since every paid saga runs it.
+     */
     private static final String TAKEN = """
         SELECT '' AS kind, s.id, s.saga_type, c.amount_minor, c.currency, c.last_payment, '' AS source, '' AS reference
           FROM saga_instance s FORCE INDEX (k_biz) STRAIGHT_JOIN saga_claim c ON c.saga_row = s.id
@@ -66,7 +70,7 @@ public record OrderSagas(JdbcSession session, byte[] order, List<OrderSagas.Saga
             return status == SagaStatus.COMPLETED || (status == SagaStatus.RUNNING && !isWaiting);
         }
 
-        /** A cart that was cancelled before its first step, usually while it queued behind another. */
+        /** True if the API started the saga and it rolled back before its first step, usually while it was queued. */
         boolean wasCancelledUnbegun() {
             return status.isRolledBack() && step == 0 && task.isEmpty();
         }
@@ -179,6 +183,7 @@ public record OrderSagas(JdbcSession session, byte[] order, List<OrderSagas.Saga
         return new Money(row.getLong(column), row.getString("currency"));
     }
 
+    /** True if test payments may pay a saga, which they do until one of the feed's endpoints or accounts is live. */
     static boolean countsTestMoney(JdbcSession session, PaymentFeed feed) throws SQLException {
         if (feed.hasLiveEndpoint()) {
             return false;

@@ -15,7 +15,10 @@ import tallygate.gateway.jdbc.Params;
 import tallygate.gateway.jdbc.Transactor;
 import tallygate.gateway.task.store.LaneIds;
 
-/** Finds the orders of which money has gone back. Every paid saga asks before its pivot, so they share the query. */
+/**
+ * A quick test of whether an order has any refund, dispute or other negative entry, so that {@link MoneyStandings}
+ * examines only such orders. Every paid saga asks before its irreversible step, so concurrent callers share one query.
+ */
 final class Outflows {
     enum Found {
         NONE,

@@ -12,6 +12,7 @@ import tallygate.gateway.task.store.LaneIds;
 
 /**
  * Tells whether the gateway has acknowledged a webhook that may pay an order, and has not delivered it to its saga yet.
+ * While there is one, a saga whose payment deadline has passed keeps waiting instead of rolling back.
  */
 final class PaymentsUnderWay {
     /** Anyone can send an unsigned notification, so one that cannot be confirmed must not hold all carts for good. */
@@ -45,8 +46,9 @@ final class PaymentsUnderWay {
     }
 
     /**
-     * Looks at the stages in the order in which a webhook passes them, so that it cannot slip between two queries.
-     * Before it is booked its order is not certain, so any order's webhook counts.
+     * True if such a webhook is unconfirmed, unbooked, booked without an order, or undelivered. The queries follow the
+     * order in which a webhook passes these stages, so it cannot slip between two. Until its order is known, a webhook
+     * of any order counts, if it came by the deadline.
      */
     static boolean exist(OrderSagas order, PaymentFeed feed, Instant started, Instant deadline, Instant now)
             throws SQLException {

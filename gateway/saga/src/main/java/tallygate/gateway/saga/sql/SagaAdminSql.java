@@ -4,7 +4,11 @@ import java.util.Optional;
 import tallygate.gateway.jdbc.JdbcSession;
 import tallygate.gateway.saga.SagaStatus;
 
-/** SQL for saga administration. */
+/**
+ * The SQL with which operators list sagas, and retry, skip, resume or rerun them. A <i>held</i> saga waits for an
+ * operator. A <i>dead letter</i> is a request that was given up, and a <i>review</i> marks a saga that rolled back
+ * because retries or time ran out. {@link SagaSql} explains the columns.
+ */
 public final class SagaAdminSql {
     private static final String ROW = """
         SELECT id, saga_id, saga_type, version, biz_id, status, current_step, held, last_error, last_error_sentence, created_at,
@@ -105,8 +109,8 @@ public final class SagaAdminSql {
         """;
 
     /**
-     * The new epoch fences the previous owner. A saga that goes on waiting keeps the deadline, by which payments find
-     * it.
+     * Makes a saga due with a new status. The new epoch fences the previous owner. A saga that still awaits its payment
+     * keeps {@code waits_until}, by which the payment finds it.
      */
     public static final String RESUME = """
         UPDATE saga_instance

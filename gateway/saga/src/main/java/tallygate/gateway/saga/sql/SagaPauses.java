@@ -13,17 +13,19 @@ import tallygate.gateway.saga.store.TimeSpan;
 import tallygate.gateway.task.work.LaneStore;
 
 /**
- * The table {@code saga_pause}: pauses of routes that have ended, waits for pending refunds, and the downtime before
- * a paused start. After a restore, that downtime is the time which the database lacks.
+ * Records and adds up the time that does not count towards a saga's time limit. A row of {@code saga_pause} is an ended
+ * pause of a route (it has a {@code route}), one saga's wait for a pending refund (it has a {@code saga_row}), or the
+ * downtime before a node started with its routes paused (it has neither). After a database restore, that downtime is
+ * the time which the database lacks, and in which a saga may have shipped without a trace.
  */
 public final class SagaPauses {
-    /** The time limit of the route's sagas has not run meanwhile. */
+    /** Records a route's pause as it ends. */
     private static final String RECORD_PAUSE = """
         INSERT INTO saga_pause (route, began_at, ended_at)
         SELECT route, paused_at, UTC_TIMESTAMP(3) FROM lane WHERE lane = ? AND paused_at IS NOT NULL
         """;
 
-    /** The heartbeat of a node that still runs is younger. A command is no node. */
+    /** Records the time since the last heartbeat, unless a node still runs. A CLI command does not count as a node. */
     private static final String RECORD_DOWNTIME = """
         INSERT INTO saga_pause (began_at, ended_at)
         SELECT last_beat, UTC_TIMESTAMP(3)
@@ -32,8 +34,8 @@ public final class SagaPauses {
         """;
 
     /**
-     * A saga that the backup lacks is started again, so its order's money may be older than it is. Providers date money
-     * to the second, and by their own clocks.
+     * Finds a downtime that ended after the saga was created, or in which its order's money moved: a saga that the
+     * backup lacks is started again, and so is younger than its money. The margin allows for the providers' clocks.
      */
     private static final String LAST_RESTORE = """
         SELECT p.began_at, p.ended_at
@@ -46,7 +48,7 @@ public final class SagaPauses {
          LIMIT 1
         """;
 
-    /** What has happened since the script of a restore has run. */
+    /** The pauses that have ended since the restore script paused its lane. An empty route is the downtime. */
     private static final String SINCE_RESTORE = """
         SELECT p.route FROM lane l STRAIGHT_JOIN saga_pause p ON p.saga_row = 0 AND p.ended_at >= l.paused_at WHERE l.route = ?
         """;
@@ -101,7 +103,7 @@ public final class SagaPauses {
         return session.prepare(SINCE_RESTORE, LaneStore.RESTORE).list(row -> row.getString("route"));
     }
 
-    /** The latest such downtime in which the saga may have run. */
+    /** The latest downtime in which the saga may have run without the database knowing; empty if there is none. */
     static Optional<TimeSpan> lastRestore(JdbcSession session, SagaSnapshot saga) throws SQLException {
         return session.prepare(LAST_RESTORE, saga.lease().row())
                 .first(row -> new TimeSpan(row.instant("began_at"), row.instant("ended_at")));

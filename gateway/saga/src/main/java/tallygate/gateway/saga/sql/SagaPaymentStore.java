@@ -32,9 +32,9 @@ import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.LeasedTask;
 
 /**
- * Connects sagas with the money of their orders. Whatever gives or claims money locks the order's sagas.
- *
- * <p>The tables {@code saga_payment} and {@code saga_claim}.
+ * Connects sagas with the money of their orders. {@link #receive} records in {@code saga_payment} each ledger entry
+ * that a route delivers. {@link #check} lets a waiting saga <i>claim</i> its price from those entries, in
+ * {@code saga_claim}, so that no other saga uses the same money. Both lock the order's sagas first.
  */
 public final class SagaPaymentStore {
     private static final String RECEIVE = """
@@ -79,13 +79,13 @@ public final class SagaPaymentStore {
     }
 
     /**
-     * A definition whose sagas may get an account's money.
+     * A saga definition whose sagas may get an account's money.
      *
      * @param startedBy if present, only sagas that were started by then
      */
     public record Recipient(String sagaType, PaymentFeed feed, Optional<Instant> startedBy) {}
 
-    /** An account whose payments continue the sagas of a definition. */
+    /** An account whose payments continue the sagas of a saga definition. */
     public record Link(String sagaType, String account) {}
 
     /** What has become of a saga's money. */
@@ -93,7 +93,7 @@ public final class SagaPaymentStore {
         KEPT,
         /** Refunded in full, or disputed. */
         GONE_BACK,
-        /** The same, for a saga from before a restore. */
+        /** Gone back, but the saga may have shipped in the time that a database restore has lost. */
         GONE_BACK_AFTER_RESTORE,
         /** A refund or dispute is acknowledged, and not yet booked. */
         BEING_BOOKED,
@@ -103,6 +103,7 @@ public final class SagaPaymentStore {
         UNKNOWN_WHILE_PAUSED
     }
 
+    /** Whether a saga that awaits its payment goes on (Paid), keeps waiting (Open) or rolls back (Expired). */
     public sealed interface Wait {
         record Paid(Duration waited) implements Wait {}
 
@@ -129,8 +130,8 @@ public final class SagaPaymentStore {
     private final Predicate<String> isCatchingUp;
 
     /**
-     * @param askable by the name of a definition, those of the accounts that feed it
-     * @param isCatchingUp by the name of a definition; while it holds, none of its sagas expires
+     * @param askable by saga type, the accounts that can be asked whether an order is paid
+     * @param isCatchingUp by saga type, true while lost payments may still be recovered after a start; no saga expires
      */
     public SagaPaymentStore(
             Transactor transactor,
@@ -182,8 +183,8 @@ public final class SagaPaymentStore {
     /**
      * Stores a delivered entry and wakes the sagas that wait for it. Idempotent.
      *
-     * @param named the definition that the route names
-     * @param others the account's other definitions
+     * @param named the saga definition that the route names
+     * @param others the other saga definitions that the account pays; each gets the entry if the order has such a saga
      */
     public Receipt receive(Recipient named, List<Recipient> others, LeasedTask task, LedgerEffect effect) {
         return transactor.transaction("give payment to saga", session -> {
@@ -206,9 +207,10 @@ public final class SagaPaymentStore {
     }
 
     /**
-     * The same for a route that has come to start sagas: only a saga that is still open gets the payment.
+     * Gives a payment to the order's open, API-started sagas of definitions that the account used to pay. It is for a
+     * route that now starts sagas instead of continuing them.
      *
-     * @return whether one got it, now or before
+     * @return whether a saga got the payment, now or before; if not, the caller starts one
      */
     public boolean divert(List<Recipient> former, LeasedTask task, LedgerEffect effect) {
         return transactor.transaction("give payment to earlier saga", session -> {
@@ -293,7 +295,10 @@ public final class SagaPaymentStore {
         }
     }
 
-    /** Claims the price for the saga if its order has that much. Idempotent. */
+    /**
+     * Claims the price for the saga if its order has that much unclaimed money, after pending refunds. Otherwise the
+     * saga waits until its deadline, and beyond that while a payment may still turn up. Idempotent.
+     */
     public Wait check(SagaSnapshot saga, Step step, Money price, PaymentFeed feed) {
         long row = saga.lease().row();
         // Read first, so that the transaction sees what has been recovered.
@@ -337,6 +342,7 @@ public final class SagaPaymentStore {
             if (begins) {
                 questions.beginWait(price);
             }
+            // Past the deadline, keep waiting while a payment may have been made that the saga has not got yet.
             if (left.isPositive()
                     || mayLackPayment
                     || SagaPauses.isPaused(session, feed)
@@ -344,6 +350,7 @@ public final class SagaPaymentStore {
                     || PaymentsUnderWay.exist(order, feed, times.started(), deadline, times.now())) {
                 return new Wait.Open(isCovered && left.compareTo(REFUND_RECHECK) > 0 ? REFUND_RECHECK : left);
             }
+            // Ask the providers once more, so that a lost webhook rolls no paid order back.
             Optional<Duration> untilAnswer = questions.askBeforeRollback(deadline, times.now());
             if (untilAnswer.isPresent()) {
                 return new Wait.Open(untilAnswer.get());
@@ -374,7 +381,7 @@ public final class SagaPaymentStore {
                         .isPresent();
     }
 
-    /** Whether the price was reached only between the deadline and a restore. */
+    /** True if the price was reached between the deadline and a restore, so the saga may have rolled back already. */
     private static boolean wasPaidLateBeforeRestore(
             JdbcSession session, SagaSnapshot saga, OrderMoney money, Money price, Instant deadline)
             throws SQLException {
@@ -384,12 +391,12 @@ public final class SagaPaymentStore {
                         .isPresent();
     }
 
-    /** Of the money that the saga has claimed. Takes one statement if the order has no refund or dispute. */
+    /** What has become of the saga's claimed money. Takes one statement if the order has no refund or dispute. */
     public Standing standing(SagaSnapshot saga, PaymentFeed feed) {
         return standings.ofClaim(saga, feed);
     }
 
-    /** The same for the payment that has started the saga. */
+    /** What has become of the payment that started the saga. */
     public Standing standing(SagaSnapshot saga, PaymentFeed feed, StartingPayment payment) {
         return standings.ofStartingPayment(saga, feed, payment);
     }
@@ -410,7 +417,7 @@ public final class SagaPaymentStore {
     }
 
     /**
-     * Opens, updates and resolves {@code paid-but-undone} for the rolled-back sagas that are due for a check.
+     * Runs the due checks of rolled-back sagas ({@code UndoneSagas}) and completed ones ({@code CompletedCheckouts}).
      *
      * @return whether more are due
      */

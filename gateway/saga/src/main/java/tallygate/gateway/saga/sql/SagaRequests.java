@@ -21,7 +21,10 @@ import tallygate.gateway.saga.StepStatus;
 import tallygate.gateway.saga.store.Transition;
 import tallygate.gateway.saga.store.TransitionResult;
 
-/** Writes rows of {@code saga_log}, each guarded by its expected state. The caller has locked their sagas. */
+/**
+ * Writes rows of {@code saga_log}, one for each request that runs or compensates a saga step. Each write is guarded by
+ * the row's expected state; on a mismatch the saga is reread and planned again. The caller has locked the sagas.
+ */
 final class SagaRequests {
     /** The columns by which a request's state is recognised. */
     private record State(StepStatus status, int attempts, int misses, int queries) {

@@ -22,7 +22,11 @@ import tallygate.gateway.saga.store.NewSaga;
 import tallygate.gateway.saga.store.SagaStore.DeliveryResult;
 import tallygate.gateway.saga.store.Transition;
 
-/** Stores an asynchronous step result: locks the saga's row, then completes the request if it is still open. */
+/**
+ * Stores a step's result that a participant has sent through a broker, and makes the saga due. It locks the saga's row,
+ * then updates the request if that is still open. A request id with {@code :c:} is a compensation's. The
+ * {@code sequence} tells which send a result answers (0 if unknown), so that an old failure causes no further retry.
+ */
 final class SagaResult {
     private SagaResult() {}
 
@@ -53,6 +57,7 @@ final class SagaResult {
         Found request = found.get();
         boolean isAwaited = !request.isHeld()
                 && request.sagaStatus() == (requestId.contains(":c:") ? SagaStatus.COMPENSATING : SagaStatus.RUNNING);
+        // A refusal is stored even if the saga no longer waits for it. A late success may need a report instead.
         boolean isStored = (isAwaited || result instanceof Reply.Failed)
                 && settle(session, cipher, requestId, request, sequence, result) == 1;
         if (!isStored && result instanceof Reply.Done(String response)) {

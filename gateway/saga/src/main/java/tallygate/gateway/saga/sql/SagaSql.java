@@ -4,8 +4,14 @@ import tallygate.gateway.jdbc.JdbcSession;
 import tallygate.gateway.jdbc.MultiRowSql;
 
 /**
- * Statements on the saga tables. Scans go along k_kind_due in its order; the instance's row is locked before its
- * requests'.
+ * The statements that create, lease and advance sagas ({@code saga_instance}) and their requests to participants
+ * ({@code saga_log}). Scans follow the index k_kind_due, and a saga's row is locked before those of its requests.
+ *
+ * <p>{@code next_retry_time} is when a saga is due or, while it is leased, when the lease ends. {@code held} means that
+ * it waits for an operator, and {@code nudged} that it was woken while leased, so its release makes it due at once.
+ * {@code lock_key} is the order that it must lock, and the unique {@code held_lock} is set while it has that lock. A
+ * request's {@code tries} counts its sends, {@code misses} those that found the participant unavailable, and
+ * {@code asks} its status queries. {@code mark} is the position of its last send among the saga's {@code marks}.
  */
 public final class SagaSql {
     static final String FIND = """
@@ -102,7 +108,7 @@ public final class SagaSql {
          WHERE saga_id IN ((…))
         """, "?");
 
-    /** Those that cannot begin: another saga has their lock, or an older one waits for it. */
+    /** The sagas that cannot begin, because another saga has their order's lock or an older one waits for it. */
     static final MultiRowSql BLOCKED = MultiRowSql.of("""
         SELECT s.id
           FROM saga_instance s FORCE INDEX (PRIMARY)

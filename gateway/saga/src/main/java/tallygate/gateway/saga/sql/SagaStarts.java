@@ -27,7 +27,11 @@ import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.store.WorkSql;
 import tallygate.signature.HashAlgorithm;
 
-/** Inserts new sagas, and ends the tasks that start them. The unique keys decide what is new. */
+/**
+ * Inserts a batch of new sagas, and ends the tasks that start them in the same transaction. Unique keys decide what is
+ * new: a repeated saga id gives Known. A saga with {@code lock: refuse} gets Busy if another saga has or awaits its
+ * order's lock, and its task stays open.
+ */
 public final class SagaStarts {
     record Start(NewSaga saga, Optional<Lease> task) {}
 
@@ -42,7 +46,7 @@ public final class SagaStarts {
 
     /**
      * @return the results, in the same order
-     * @throws GuardFailed if the lease of a task is lost, or a new saga is stale
+     * @throws GuardFailed if the lease of a task is lost, or the caller who asked for a new saga may have given up
      */
     public static List<StartResult> write(JdbcSession session, PayloadCipher cipher, List<Start> starts)
             throws SQLException {
@@ -67,7 +71,8 @@ public final class SagaStarts {
                 results.put(start, obstacle.isPresent() ? obstacle.get() : insert(start));
             }
         }
-        // After the inserts: from then on their locks keep a repeat on another node from getting another answer.
+        // Ask whether a caller has given up only after the inserts, whose locks keep a repeat on another node from
+        // getting another answer.
         if (starts.stream()
                 .anyMatch(start -> results.get(start) instanceof StartResult.Fresh
                         && start.saga().isStale().getAsBoolean())) {

@@ -21,8 +21,9 @@ import tallygate.gateway.saga.store.Transition.LeaseAction;
 import tallygate.gateway.saga.store.TransitionResult;
 
 /**
- * Writes the transitions of many sagas: first the sagas' rows, guarded by epoch and status, then their requests.
- * Sagas that make the same move share a statement.
+ * Writes the transitions of many sagas: first the sagas' rows, guarded by epoch and status, then their requests. Sagas
+ * that make the same change share a statement. A saga that cannot begin, because another has its order's lock, is
+ * released for a moment and gets LOCKED. A saga that completes or is compensated wakes the oldest that awaits its lock.
  */
 final class SagaTransitions {
     private static final Duration LOCK_PAUSE = Duration.ofSeconds(2);

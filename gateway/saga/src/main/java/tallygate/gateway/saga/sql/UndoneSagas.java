@@ -32,7 +32,9 @@ import tallygate.gateway.saga.store.TimeSpan;
 import tallygate.gateway.task.EffectKeys;
 
 /**
- * The table {@code saga_undone}: keeps each rolled-back saga's {@code paid-but-undone} in step with its order's money.
+ * Opens the discrepancy {@code paid-but-undone} while the order of a rolled-back saga still holds the customer's money,
+ * and closes it once the money is refunded or another saga answers for it. {@link UndoneSaga} decides; this class reads
+ * its input and applies its verdict. A row of {@code saga_undone} says when a saga is checked next.
  */
 final class UndoneSagas {
     private static final int BATCH = 100;
@@ -48,7 +50,7 @@ final class UndoneSagas {
     /** How long after the rollback a refund that fails reopens the discrepancy, on a route that delivers no refunds. */
     private static final Duration WATCH_REFUNDED = Duration.ofDays(30);
 
-    /** An abandoned cart has neither a task nor a payment, and gets no row. */
+    /** Schedules a check. A saga that no task started and whose order has no payment needs none. */
     private static final MultiRowSql WATCH = MultiRowSql.of("""
         INSERT INTO saga_undone (saga_row)
         SELECT s.id FROM saga_instance s
@@ -74,7 +76,7 @@ final class UndoneSagas {
          WHERE saga_id = ? AND request_id NOT LIKE '%:c:%'
          ORDER BY action_status <> {step.failed}, action_status = {step.done}, step_seq DESC LIMIT 1
         """;
-    /** The ledger names the main route's task. That of an additional route has the entry's effect. */
+    /** The order's payments. An entry names only the main route's task, so other tasks are matched by effect key. */
     private static final String PAYMENTS = """
         SELECT e.account, e.effect_key, e.payment_id, e.delta_minor, e.currency, e.task_id,
                COALESCE(t.source, '') AS task_source, COALESCE(t.effect_key, '') AS task_effect
@@ -82,7 +84,7 @@ final class UndoneSagas {
          WHERE e.order_id = ? AND e.delta_minor > 0
         """;
 
-    /** The deliveries of the order on the route of this one. */
+    /** The tasks of the given task's order and route that have an effect key. */
     private static final String OF_SAME_ROUTE = """
         SELECT t.id, t.effect_key, t.status = {task.success} AS is_done
           FROM async_task own STRAIGHT_JOIN async_task t FORCE INDEX (k_biz) ON t.biz_id = own.biz_id AND t.route = own.route
@@ -168,7 +170,8 @@ final class UndoneSagas {
                 .filter(other -> other.row() != row && !other.wasCancelledUnbegun())
                 .map(other -> new UndoneSaga.Other(other.row(), other.id(), other.status(), other.task()))
                 .toList();
-        // The money belongs to the cart that waited for it. Run again must not ship one that never began.
+        // If this saga was cancelled before its first step, the money is reported for the saga that waited for it.
+        // Otherwise an operator could run this one again, and ship an order that never began.
         Optional<UndoneSaga.Other> begun = others.reversed().stream()
                 .filter(other -> other.task().isEmpty())
                 .findFirst()
@@ -187,6 +190,7 @@ final class UndoneSagas {
                     .map(downtime -> withWarning(finding, downtime))
                     .orElse(finding));
         }
+        // If a refund stopped this saga, keep checking until the route delivers that refund, which may start a saga.
         if (payment.isPresent()
                 && step.error().is(Cause.MONEY_BACK)
                 && !saga.bizId().isEmpty()
@@ -198,8 +202,8 @@ final class UndoneSagas {
     }
 
     /**
-     * Reports each saga that the route has started for money that went back, although the payment's own saga was
-     * stopped for that reason. The shop may take back what it never booked.
+     * Reports each saga that the route has started for a refund or dispute which also stopped the payment's own saga.
+     * The shop may then take back money that it never booked.
      *
      * @return false while such a saga is still to start
      */
@@ -262,7 +266,7 @@ final class UndoneSagas {
         return found.stream().findFirst();
     }
 
-    /** A saga that the backup lacks may have shipped the order. Run again would ship it twice, and a refund lose it. */
+    /** Warns that a saga lost in a restore may have shipped the order, so that a rerun or a refund would be wrong. */
     private static DiscrepancyFinding withWarning(DiscrepancyFinding finding, TimeSpan downtime) {
         Sentence text = Sentence.of("saga.undone-after-restore", downtime.to().truncatedTo(ChronoUnit.SECONDS))
                 .then(finding.sentence());

@@ -13,14 +13,18 @@ import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.work.LeasedHandler;
 
-/** For a route that starts sagas, but whose account used to continue some: a cart that still waits gets its payment. */
+/**
+ * The handler of a route that starts a saga for each task, with one exception. If the account's payments used to
+ * continue sagas that await them (<i>carts</i>), some may still be open from before the configuration changed. A
+ * payment for the order of such a cart goes to that cart, and starts no saga.
+ */
 public final class EarlierCartsHandler implements LeasedHandler {
     private final SagaStartHandler starter;
     private final Function<String, List<SagaPaymentStore.Recipient>> former;
     private final SagaPaymentStore store;
     private final Runnable wakeWorker;
 
-    /** @param former the definitions that an account no longer feeds */
+    /** @param former by account, the saga definitions that it used to pay */
     public EarlierCartsHandler(
             SagaStartHandler starter,
             Function<String, List<SagaPaymentStore.Recipient>> former,

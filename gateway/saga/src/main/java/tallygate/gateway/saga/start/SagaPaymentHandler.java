@@ -15,14 +15,24 @@ import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.work.LeasedHandler;
 
-/** The handler of a route whose saga waits for its payment: gives each entry to the sagas of its order. */
+/**
+ * The handler of a route whose saga awaits its payment: records each ledger entry for the sagas of its order, and wakes
+ * them. The order's sagas of other types that the account pays get the entry too, so that pointing a route at another
+ * saga definition strands no waiting saga.
+ *
+ * <p>A payment whose order has no saga yet is parked without using an attempt. It is tried again on the route's
+ * {@code early} schedule, and at once when {@link SagaStarter} starts a saga for the order.
+ */
 public final class SagaPaymentHandler implements LeasedHandler {
     private final SagaPaymentStore.Recipient named;
     private final Function<String, List<SagaPaymentStore.Recipient>> ofAccount;
     private final SagaPaymentStore store;
     private final Runnable wakeWorker;
 
-    /** @param ofAccount the definitions that an account's money may go to, whichever route delivers it */
+    /**
+     * @param named the saga definition that the route names, with the routes and accounts that pay it
+     * @param ofAccount by account, the saga definitions that its money may go to, whichever route delivers it
+     */
     public SagaPaymentHandler(
             SagaPaymentStore.Recipient named,
             Function<String, List<SagaPaymentStore.Recipient>> ofAccount,

@@ -55,7 +55,7 @@ public final class SagaStarter {
      * Starts a saga, or returns the one already started with this key.
      *
      * @param key the caller's idempotency key
-     * @param isStale see {@link NewSaga#isStale}
+     * @param isStale true once the caller may have given up; a new saga is then not stored
      * @throws IllegalArgumentException if no saga has this name
      * @throws tallygate.gateway.runtime.StoreException if the saga may not be stored; retrying is safe
      */

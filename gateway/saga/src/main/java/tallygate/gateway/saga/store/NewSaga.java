@@ -9,9 +9,10 @@ import tallygate.gateway.saga.SagaId;
 /**
  * A saga to be started.
  *
+ * @param bizId the order number; empty for none
  * @param payload the input of its steps: JSON with {@code event} and {@code payload}
  * @param holder the node that runs it immediately; empty to let any node claim it
- * @param isStale whether whoever asked for it may have given up by now
+ * @param isStale true once whoever asked for the saga may have given up; it is then not stored
  */
 public record NewSaga(
         SagaId id,

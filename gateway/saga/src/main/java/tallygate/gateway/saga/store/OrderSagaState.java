@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.Locale;
 import tallygate.gateway.saga.SagaStatus;
 
-/** What the sagas of one order come to, worst first. */
+/** One state that sums up all sagas of an order: the worst among those that still count. Worst comes first. */
 public enum OrderSagaState {
     /** Also while its compensations run, or after one has failed. */
     ROLLED_BACK,
+    /** A saga is suspended until an operator decides. */
     HELD,
     RUNNING,
     AWAITING_PAYMENT,
@@ -32,9 +33,9 @@ public enum OrderSagaState {
     }
 
     /**
-     * A rollback no longer counts once the saga was run again, or another checkout of the order goes on or has
-     * completed. Each payment that starts a saga is a purchase of its own: June's renewal does not make up for
-     * May's.
+     * True if {@code other} makes up for the rollback of {@code saga}, which then no longer counts: the saga was run
+     * again, or another checkout of the order goes on or has completed. Each payment that starts a saga is a purchase
+     * of its own: June's renewal does not make up for May's.
      */
     private static boolean replaces(SagaAdminStore.Row other, SagaAdminStore.Row saga) {
         if (saga.status() != SagaStatus.COMPENSATED || !other.type().equals(saga.type())) {

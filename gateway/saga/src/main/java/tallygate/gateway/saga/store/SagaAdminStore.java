@@ -14,7 +14,10 @@ import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.saga.Step;
 
-/** Saga queries and operator actions. Every action writes an audit entry in the same transaction. */
+/**
+ * Saga queries and operator actions. Every action writes an audit entry in the same transaction. A saga's <i>pivot</i>
+ * is the step after which it cannot roll back.
+ */
 public interface SagaAdminStore {
     /**
      * A saga summary.
@@ -39,7 +42,7 @@ public interface SagaAdminStore {
             Instant updatedAt,
             Optional<Instant> waitsUntil,
             OptionalLong task) {
-        /** An operator's check does not cover attempts that were made after the saga was shown. */
+        /** False if the saga has changed since an operator saw it, so their check may have missed an attempt. */
         public boolean isUnchangedSince(String shownUpdatedAt) {
             return updatedAt.toString().equals(shownUpdatedAt);
         }
@@ -131,8 +134,8 @@ public interface SagaAdminStore {
     List<Letter> openDeadLetters(SagaId id);
 
     /**
-     * Retries all open dead letters of a saga, or resumes a held saga that has none. Retrying only one resumes the
-     * saga, which then refuses the next.
+     * Retries all open dead letters of a saga, or resumes a held saga that has none. Calling {@link #retry} for each
+     * would fail, because the first call resumes the saga and the next is then STALE.
      */
     ActionResult retryDeadLetters(SagaId id, Actor actor, String reason);
 
@@ -159,7 +162,7 @@ public interface SagaAdminStore {
     ActionResult rerun(SagaId id, Actor actor, String reason);
 
     /**
-     * A store whose reruns take the configured version, since a higher one may have been taken back.
+     * A store whose reruns take the configured version, since the configuration may have gone back from a higher one.
      *
      * @param versions by a saga's name; where it is empty, the highest stored version runs
      */

@@ -11,7 +11,8 @@ import tallygate.gateway.saga.SagaStatus;
 /**
  * An atomic saga update, guarded by the saga's epoch and status and by each request's expected state.
  *
- * @param step the highest stage reached, for display
+ * @param step the position of the furthest step that has begun
+ * @param writes the requests to participants that are new or have changed
  * @param details additional records for operators
  */
 public record Transition(
@@ -56,7 +57,11 @@ public record Transition(
      */
     public record Note(String requestId, String kind, int number, String outcome, Sentence detail, Duration took) {}
 
-    /** @param tries how often it was sent */
+    /**
+     * A request that was given up, for an operator to retry or skip.
+     *
+     * @param tries how often it was sent
+     */
     public record DeadLetter(String requestId, int seq, String stepName, int tries, Sentence error) {}
 
     public sealed interface LeaseAction {
