@@ -1,9 +1,10 @@
 package tallygate.callback;
 
 /**
- * What an event says about money that it does not book itself. The ledger reports it for as long as no entry matches.
+ * What an event says about money that it does not book itself. For example, Google Play notifies a purchase without its
+ * amount, so the event only announces money coming in. The ledger opens a discrepancy for as long as no entry matches.
  *
- * @param reference that of the effect which would book it, or {@link #ANY}
+ * @param reference the reference of the effect that would book the money, such as a refund's id, or {@link #ANY}
  * @param isDispute whether {@link #ANY} stands for a chargeback or its reversal, rather than for any other movement
  * @param totalMinor for {@link #ANY}, the least that such movements add up to; 0 if unknown
  */

@@ -22,7 +22,8 @@ public record FailedCall(String url, int status, long durationMillis, String bod
 
     /**
      * Whether the receiver's own code may have turned this event down. No response, a redirect, a maintenance page, a
-     * rate limit and a proxy's error concern every event.
+     * rate limit and a proxy's error concern every event. The worker puts off the retries of an event type that the
+     * receiver always refuses.
      */
     public boolean isRefusal() {
         return status / 100 == 2

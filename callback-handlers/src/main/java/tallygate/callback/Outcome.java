@@ -23,7 +23,8 @@ public sealed interface Outcome {
      *
      * @param doubt what in the response's body suggests an error, such as {@code code 500}; never the receiver's own
      *     text, and empty for nothing
-     * @param isConfirmed the response's body says that it has succeeded
+     * @param isConfirmed the response's body says that the delivery has succeeded. The gateway then trusts the success
+     *     even of a forwarded webhook whose signature the shop should have refused
      */
     record Done(String detail, String doubt, boolean isConfirmed) implements Outcome {
         public Done(String detail) {

@@ -7,8 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The part of an error that is in the shop's own words. It may name a customer, and errors are copied into logs, alerts
- * and reports. So a gateway with an encryption key stores these words apart, and the error has only their number.
+ * Wraps the part of an error that is in the shop's own words, such as "sold out". Those words may name a customer, and
+ * errors are copied into logs, alerts and reports. So a gateway with an encryption key stores the words apart, and
+ * {@link #replaceWords} leaves only a number in the error, by which {@link #restoreWords} finds them again.
  */
 public final class ShopReason {
     private static final String WORDS = "outcome.shop-reason";

@@ -16,12 +16,15 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Consumes a result queue for as long as its link lasts. A batch is whatever arrived during the previous one. */
+/**
+ * Reads consumers' results from a RabbitMQ queue until its {@link AmqpLink} fails, passes them to a {@link ResultSink}
+ * in batches, and acknowledges those that the sink takes. A batch is whatever arrived during the previous one.
+ */
 final class AmqpResults extends DefaultConsumer {
     private static final Logger log = LoggerFactory.getLogger(AmqpResults.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    /** @param isAccepted it only has to be acknowledged */
+    /** @param isAccepted a waiting attempt has already taken the result, so the message only has to be acknowledged */
     private record Message(long tag, byte[] body, boolean isAccepted) {}
 
     private final AmqpLink link;
@@ -97,7 +100,10 @@ final class AmqpResults extends DefaultConsumer {
         }
     }
 
-    /** @return those to store again. They stay with us, since a quorum queue drops what is requeued too often. */
+    /**
+     * @return the messages to offer to the sink again. They are not requeued, since a quorum queue drops a message that
+     *     is requeued too often
+     */
     private List<Message> settle(List<Message> batch) throws IOException {
         List<Message> open =
                 batch.stream().filter(message -> !message.isAccepted()).toList();

@@ -29,8 +29,9 @@ import tallygate.callback.Outcome;
 import tallygate.callback.Sentence;
 
 /**
- * Passes consumer results to waiting attempts, and late ones to the store. Results without a valid token are dropped.
- * All nodes share the result queue, so while attempts wait, the store is polled for results that another node took.
+ * Matches the results that a broker's consumers send back with the delivery attempts that wait for them. A result for
+ * which no attempt on this node waits goes to the database, through {@link LateResults}. Results without a valid token
+ * are dropped. All nodes share the result queue, so waiting attempts also poll for results that another node took.
  */
 final class AwaitedResults implements ResultSink {
     private static final Logger log = LoggerFactory.getLogger(AwaitedResults.class);
@@ -141,8 +142,8 @@ final class AwaitedResults implements ResultSink {
     }
 
     /**
-     * Asks only about attempts that have waited for a whole delay, which is short only while results do go elsewhere.
-     * A single node with a prompt consumer therefore never asks.
+     * Sleeps for the poll delay, then looks up the stored results of the attempts that have waited throughout it. A
+     * single node with a prompt consumer therefore never queries. The delay is short only while polls do find results.
      */
     private void poll() {
         List<PendingResult> attempts = new ArrayList<>(waiting.values());
@@ -232,6 +233,7 @@ final class AwaitedResults implements ResultSink {
         };
     }
 
+    /** True if the result's message can be acknowledged, and false if it must be delivered again. */
     private boolean isFinal(long taskId, LateResults.Settlement taken) {
         return switch (taken) {
             case APPLIED -> true;

@@ -8,7 +8,10 @@ import java.util.Objects;
 import java.util.Optional;
 import tallygate.callback.Sentence;
 
-/** An outcome probe that can ask for the balances of orders. */
+/**
+ * Asks a shop how much it has booked for each order, so that the gateway can compare that balance with the ledger. The
+ * shop answers over HTTP, or the gateway queries the shop's database.
+ */
 public interface BalanceProbe extends OutcomeProbe {
     /** No order has this number. It fits an integer column too. */
     String NO_SUCH_ORDER = "2147483647";
@@ -24,13 +27,14 @@ public interface BalanceProbe extends OutcomeProbe {
     record Reply(Optional<Answer> applied, ShopBalance balance) {}
 
     /**
-     * Leaves out the orders that were not asked about, because the shop was slow or kept failing.
+     * Asks for each order's balance. The result lacks the orders that were not asked about, because the shop was slow
+     * or kept failing.
      *
      * @param orders each with the opening of its account, in the order in which to ask
      */
     Map<String, ShopBalance> balances(Map<String, Instant> orders) throws InterruptedException;
 
-    /** Whether {@link #askWithBalances} says anything. A query on the shop's database knows only orders. */
+    /** False for a query on the shop's database, which knows only orders, so that {@link #askWithBalances} is empty. */
     boolean knowsDeliveries();
 
     /** Like {@link #ask}, with the balance of each question's order. */
@@ -45,8 +49,8 @@ public interface BalanceProbe extends OutcomeProbe {
     String description();
 
     /**
-     * Replaces each {@link ShopBalance.Null}. It means 0 if an invented order gives it too, as with SQL's {@code SUM},
-     * and otherwise that the order is not to be checked.
+     * Replaces each {@link ShopBalance.Null}, by asking for an order that does not exist. If that order gives null too,
+     * as with SQL's {@code SUM}, null means 0. Otherwise null means that the shop does not want the order checked.
      */
     default Map<String, ShopBalance> resolveNulls(Map<String, ShopBalance> balances) throws InterruptedException {
         Map<String, ShopBalance> meanings = new HashMap<>();

@@ -44,12 +44,15 @@ public final class ErrorBody {
 
     private ErrorBody() {}
 
-    /** Names a field that suggests an error but does not prove one, such as {@code code -1}. */
+    /**
+     * Names a field that suggests an error but does not prove one, such as {@code code -1}. The delivery still counts
+     * as done, and the ledger may ask an operator what such a response means.
+     */
     static Optional<String> doubt(CallResult.Answered answer) {
         return mayReportError(answer.body()) ? doubtfulField(ResponseClassifier.trimmedBody(answer)) : Optional.empty();
     }
 
-    /** The same for the result of a saga's step. */
+    /** Names a field of a saga step's result that suggests an error but does not prove one. */
     public static Optional<String> doubt(String result) {
         return mayReportError(result.getBytes(StandardCharsets.UTF_8)) ? doubtfulField(result) : Optional.empty();
     }
@@ -88,9 +91,10 @@ public final class ErrorBody {
     }
 
     /**
-     * Names the code but never quotes the body; empty if the body reports no error. A message may be null, as an
-     * exception's often is. Parsing stops once both fields are seen, so a stack trace that runs past the size limit
-     * hides nothing.
+     * The error that the body reports, so that the response is no success; empty for none. An error is a failure word
+     * as the {@code code} or the whole body, or a 4xx or 5xx code together with a message field. That message may be
+     * null, as an exception's often is. Parsing stops once both fields are seen, so a stack trace that runs past the
+     * size limit hides nothing. The result names the code but never quotes the body.
      */
     public static Optional<Sentence> describe(CallResult.Answered answer) {
         if (!mayReportError(answer.body())) {

@@ -78,6 +78,7 @@ final class HttpHandler implements NonBlockingHandler {
         };
     }
 
+    /** The route's success rule. It accepts an HTML page if the listener says that a page may be its success. */
     private HttpConfig.SuccessWhen success(Consumer<FailedCall> listener) {
         HttpConfig.SuccessWhen rule = config.format().success();
         return listener instanceof ResponseListener responses && responses.acceptsPage()
@@ -85,6 +86,7 @@ final class HttpHandler implements NonBlockingHandler {
                 : rule;
     }
 
+    /** Posts a plain envelope on an idle connection. An empty result makes the caller use {@link #handle} instead. */
     @Override
     public CompletionStage<Optional<Outcome>> tryHandle(
             Delivery delivery, CompletionStage<?> cancelled, Consumer<FailedCall> onFailedCall) {

@@ -26,7 +26,10 @@ final class JsonValueRuntime implements JmespathRuntime<JsonValue> {
 
     private long left = BUDGET;
 
-    /** {@code join} reads its separator once, just before its list, and then repeats it for each element. */
+    /**
+     * The length of the string just read. {@code join} reads its separator once, just before its list, and then repeats
+     * it for each element, so {@link #asIterable} charges this length for each.
+     */
     private int stringJustRead;
 
     private void charge(long cost) {

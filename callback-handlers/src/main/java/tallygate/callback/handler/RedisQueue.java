@@ -27,7 +27,10 @@ import redis.clients.jedis.util.JedisURIHelper;
 import tallygate.callback.Sentence;
 import tallygate.callback.outbound.ServerAddress;
 
-/** The Redis keys of one queue, with loops that consume results and requeue due delayed messages. */
+/**
+ * Pushes a route's messages to a Redis list, in batches. One background loop moves the messages that consumers have
+ * delayed back to that list when they are due. If the route awaits results, another loop passes them to the sink.
+ */
 final class RedisQueue implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(RedisQueue.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);

@@ -52,7 +52,13 @@ final class ResponseClassifier {
         return configured(answer, success, Optional.empty()).orElseGet(() -> byDefault(answer));
     }
 
-    /** Applies already-done, permanent, retry and success-when, in this order, for both formats. */
+    /**
+     * Applies the route's settings already-done, permanent, retry and success-when, in this order, for both formats.
+     * Empty if none matches, so that the caller applies the status's default meaning. With a success status, the body
+     * must equal the configured one or, if there is none, pass {@code providerTest}, which the provider itself would
+     * apply. Without either, an error in the body or an HTML page makes the outcome unknown, unless the route allows
+     * it.
+     */
     private Optional<Outcome> configured(
             CallResult.Answered answer, HttpConfig.SuccessWhen success, Optional<Predicate<String>> providerTest) {
         int status = answer.status();
@@ -154,7 +160,10 @@ final class ResponseClassifier {
         };
     }
 
-    /** Anything but the script's success response is retried, as the provider would do. */
+    /**
+     * Classifies the response to a webhook forwarded under {@code format: original}. Anything but the shop's success
+     * response is retried, as the provider would do. A success is marked as confirmed if its body shows it too.
+     */
     Outcome ofOriginal(
             CallResult.Answered answer, HttpConfig.SuccessWhen success, Optional<Predicate<String>> providerTest) {
         boolean isBodyTested = success.body().filter(body -> !body.isBlank()).isPresent()

@@ -25,15 +25,18 @@ import tallygate.config.text.Decoding;
  *
  * <p>Forms are stored. A change to these rules makes every route whose form it changes open a discrepancy.
  *
+ * <p>The ledger learns which form is a route's success, and reports a 2xx response of any other form.
+ *
  * @param text at most {@link #LENGTH_MAX} characters
  */
 public record ResponseForm(String text, Meaning meaning) {
-    /** What a body tells someone who does not know the receiver. */
+    /** How a body reads to someone who does not know the receiver. */
     public enum Meaning {
         /** It says only {@code ok}, {@code success} or {@code true}. */
         SUCCESS,
         /** It states no result, or a code of 0 or 200, which a few frameworks use for a failure. */
         USUAL,
+        /** Any other body. Unless a setting or the provider expects it, an operator must confirm it as a success. */
         UNKNOWN
     }
 

@@ -15,9 +15,10 @@ import org.slf4j.LoggerFactory;
 import tallygate.signature.Hmac;
 
 /**
- * Authenticates results. Each message carries a token for its task or step and delivery number, which the result must
- * return, so write access to the result queue is not enough to complete a task. A token is the number, a dot and a
- * base64url HMAC-SHA256 under a cluster-wide key.
+ * Authenticates the results that consumers send back. Each message carries a token for its task or saga step, which the
+ * result must return, so write access to the result queue is not enough to complete a task. A token is the delivery
+ * number (a task's lease epoch, or a step's sequence number), a dot, and a base64url HMAC-SHA256 under a cluster-wide
+ * key.
  */
 public final class ResultTokens {
     /** Name of the field in messages and results. */

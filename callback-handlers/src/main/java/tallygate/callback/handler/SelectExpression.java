@@ -15,11 +15,15 @@ import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
 
 /**
- * A JMESPath condition on the envelope. As in SQL, a test of a missing field is unknown rather than true or false.
- * Otherwise {@code site != 'b'} would select a payment of site b through any of its events that does not name the site.
+ * A route's {@code select}: a JMESPath condition on the envelope that decides which payments the route gets. As in SQL,
+ * a test of a missing field is unknown rather than true or false. Otherwise {@code site != 'b'} would select a payment
+ * of site b through any of its events that does not name the site.
  */
 public final class SelectExpression {
-    /** The value of the condition for one event. */
+    /**
+     * The value of the condition for one event. The ledger combines the values of a payment's events. If none is
+     * {@code TRUE} or {@code FALSE}, an {@code UNKNOWN_TRUE} can select the payment by default.
+     */
     public enum Result {
         TRUE,
         FALSE,

@@ -6,9 +6,10 @@ import tallygate.callback.Sentence;
 /** What a shop says that it has booked for one order. */
 public sealed interface ShopBalance {
     /**
-     * In minor units.
+     * The order's balance in minor units.
      *
-     * @param isSince it leaves out the money from before the time that the question gave
+     * @param isSince the shop has counted only from the time that the question gave, which is the account's opening. If
+     *     false, an order that also has earlier money cannot be compared with the ledger and is skipped
      */
     record Amount(long minor, boolean isSince) implements ShopBalance {
         public Amount(long minor) {

@@ -9,12 +9,13 @@ import tallygate.callback.Outcome;
 import tallygate.callback.outbound.CallResult;
 
 /**
- * The result of one delivery outside the worker, made exactly as a route makes it.
+ * The result of a test delivery, with which a command checks a receiver. It is made outside the worker, but exactly as
+ * a route makes it.
  *
  * @param outcome what the route would make of the response
  * @param status 0 if there was no response
  * @param body stripped; it may echo credentials
- * @param redirectNote see {@link CallResult.Answered#redirectNote}
+ * @param redirectNote names the target of a redirect, without its secrets; empty for other responses
  */
 public record TrialDelivery(Outcome outcome, int status, String body, String redirectNote) {
     public TrialDelivery(Outcome outcome, int status, String body) {

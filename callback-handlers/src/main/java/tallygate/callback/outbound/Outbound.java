@@ -17,6 +17,9 @@ public interface Outbound {
      * Streams a 2xx response body instead of returning it. An oversized or truncated body is a failure, and the partial
      * output must be discarded. The request's own limit applies to other statuses.
      *
+     * <p>This default is for test doubles: it buffers the body and ignores {@code bytesMax}. {@link GuardedOutbound}
+     * overrides it.
+     *
      * @throws IOException if writing to the stream fails
      */
     default OutboundAnswer download(OutboundRequest request, OutputStream into, long bytesMax)

@@ -79,12 +79,15 @@ public interface BoundProvider {
         return Optional.empty();
     }
 
-    /** Whether the endpoint has a secret for {@link #asSample}. */
+    /** Whether the endpoint has a secret with which {@link #asSample} can mark a test callback. */
     default boolean canMarkSamples() {
         return false;
     }
 
-    /** Marks a generated callback, so that this endpoint takes its events as tests. Does nothing without a secret. */
+    /**
+     * Adds a signed header to a generated callback, so that this endpoint takes its events as tests. Does nothing
+     * without a secret.
+     */
     default RawRequest asSample(RawRequest request) {
         return request;
     }

@@ -48,7 +48,8 @@ public interface CertificateSource {
         /**
          * The download failed.
          *
-         * @param isOurs whether our credentials were rejected or the response failed verification
+         * @param isOurs whether our credentials were rejected or the response failed verification. If so, the caller
+         *     raises an alert at once
          */
         record Failed(Sentence why, boolean isOurs) implements Fetched {}
     }

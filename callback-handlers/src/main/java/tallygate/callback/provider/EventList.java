@@ -8,7 +8,10 @@ import java.util.Set;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.Sentence;
 
-/** Lists a provider's events for a time range. Blocking and thread-safe. */
+/**
+ * Lists a provider's events for a time range. The <em>gap check</em> compares the list with the stored events, to find
+ * and recover webhooks that never arrived. Blocking and thread-safe.
+ */
 public interface EventList {
     /** How long the provider keeps events, which limits gap checks. */
     Duration retention();

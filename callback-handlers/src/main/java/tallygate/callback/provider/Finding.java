@@ -1,7 +1,8 @@
 package tallygate.callback.provider;
 
 /**
- * One likely cause of a rejection.
+ * One likely reason why a callback failed verification, such as a proxy that changed its body. It is shown to the
+ * operator, and never makes the callback acceptable.
  *
  * @param detail which key, which bytes (lengths, digests), what differs; never a secret, a body or a signature
  */

@@ -7,7 +7,11 @@ import java.util.Set;
 import tallygate.callback.PaymentEvent;
 import tallygate.signature.RawRequest;
 
-/** The base of a wrapper. It forwards every method, and passes those that call the provider through {@link #around}. */
+/**
+ * The base class of decorators for a {@link StateQuery}; it has nothing to do with forwarding webhooks. It delegates
+ * every method, and passes those that call the provider through {@link #around}, where a subclass can change the
+ * result.
+ */
 public abstract class ForwardingStateQuery implements StateQuery {
     /** One call of the wrapped query. */
     @FunctionalInterface

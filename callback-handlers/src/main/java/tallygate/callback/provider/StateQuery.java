@@ -9,15 +9,19 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.Sentence;
 import tallygate.signature.RawRequest;
 
-/** Queries a provider for the state of a payment or refund. Blocking and thread-safe. */
+/**
+ * Queries a provider's API for the state of a payment or refund, for example to confirm an unsigned notification, to
+ * complete a webhook that lacks its amount, or to follow up a pending payment. Blocking and thread-safe.
+ */
 public interface StateQuery {
     /** Queries the provider without changing anything there. */
     Found ask(Subject subject, QueryTools tools) throws InterruptedException;
 
     /**
-     * Non-final event types without an effect. The payment is queried if no further callback arrives. That applies to
-     * the type of a refund too, which {@link #queryRefund} is then asked for by its id. The response lists the payment
-     * with its refunds, or the refund alone with {@link PaymentStatus#IN_PROGRESS} until it has ended.
+     * The event types that are not final and move no money, such as {@code payment_intent.processing}. If no further
+     * callback follows such an event, the gateway queries the payment. For a refund's type it calls
+     * {@link #queryRefund} with the refund's id. That response lists the payment with its refunds, or the refund alone
+     * with {@link PaymentStatus#IN_PROGRESS} until it has ended.
      */
     default Set<String> openTypes() {
         return Set.of();
@@ -122,9 +126,9 @@ public interface StateQuery {
         record NotAskable(Sentence detail) implements Found {}
 
         /**
-         * The query failed.
+         * The query failed, and may be retried.
          *
-         * @param isOurs whether our credentials or address were rejected, which affects every query
+         * @param isOurs whether our credentials or address were rejected, which affects every query and raises an alert
          * @param notBefore the provider's Retry-After
          */
         record Failed(Sentence why, boolean isOurs, Optional<Duration> notBefore) implements Found {
@@ -145,8 +149,9 @@ public interface StateQuery {
     }
 
     /**
-     * Whether this signed event is a thin one, whose full form is fetched and stored beside it. Given it as the claimed
-     * event, {@link #ask} returns at most one event, whose content is for {@link BoundProvider#readProven}.
+     * Whether this signed event is <em>thin</em>: it only names its object, so its full form is fetched and stored
+     * beside it. Given the thin event as the claimed one, {@link #ask} returns at most one event, whose content is for
+     * {@link BoundProvider#readProven}.
      */
     default boolean fetchesFullEvent(PaymentEvent signed) {
         return false;
@@ -159,7 +164,10 @@ public interface StateQuery {
         return Optional.empty();
     }
 
-    /** Whether this queried payment was refunded in full, although the response lists no refund. */
+    /**
+     * Whether this queried payment was refunded in full, although the response lists no refund. The gateway then
+     * expects the ledger to have refunds of the whole amount.
+     */
     default boolean hidesFullRefund(PaymentEvent queried) {
         return false;
     }
@@ -183,7 +191,8 @@ public interface StateQuery {
     }
 
     /**
-     * An order that a webhook has reported as paid, so that {@link #ask} must find it by its number.
+     * An order that a webhook has reported as paid, so that {@link #ask} must find it by its number. The gateway
+     * queries such an order to prove that the endpoint's credentials can see this merchant's orders at all.
      *
      * @param merchant whom the webhook names as the payee; empty if it names none
      * @param missingKey the endpoint's key that does not cover this merchant; empty if the keys seem to

@@ -74,6 +74,10 @@ public final class AmqpParticipant implements Participant {
         return true;
     }
 
+    /**
+     * Called when a result is overdue. The reply is always unknown. It is marked as unavailable if the queue has no
+     * consumer or the broker has an alarm, so that the saga waits instead of sending the step again.
+     */
     @Override
     public Reply ask(StepCall call) {
         return queue.obstacle()

@@ -62,6 +62,7 @@ public final class KafkaParticipant implements Participant {
         return true;
     }
 
+    /** Called when a result is overdue. Kafka has no status to query, so the step's outcome stays unknown. */
     @Override
     public Reply ask(StepCall call) {
         // Kafka does not know who reads a topic: a consumer need not join a group.

@@ -17,7 +17,11 @@ import tallygate.callback.provider.read.JsonWriter;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.config.text.Decoding;
 
-/** Maps a participant's HTTP response to a reply, as documented in the saga guide. Has no side effects. */
+/**
+ * Maps a saga participant's HTTP response to a {@link Reply}. By default a 2xx is done, a 202 is still running, and
+ * most 4xx reject the step for good. A status that shows that nothing ran, such as 429, 503 or 404, means "try later".
+ * After any other 5xx or a timeout, the step may or may not have run. Has no side effects.
+ */
 final class ParticipantResponses {
     private ParticipantResponses() {}
 
@@ -30,7 +34,8 @@ final class ParticipantResponses {
     }
 
     /**
-     * Applies the participant's {@code success-when}. A 202 still means "running" if only the range 2xx includes it.
+     * Applies the participant's {@code success-when}; any other 2xx but 202 is unknown. A 202 still means "running" if
+     * the setting includes it only through the range 2xx, which is recognised by its including 299.
      */
     static Reply ofSend(CallResult.Answered answer, HttpConfig.SuccessWhen success) {
         String body = Decoding.utf8(answer.body()).strip();

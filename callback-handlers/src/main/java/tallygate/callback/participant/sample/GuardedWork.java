@@ -6,7 +6,11 @@ import tallygate.callback.participant.Guard;
 import tallygate.callback.participant.Guarded;
 import tallygate.callback.provider.read.JsonValue;
 
-/** Runs a sample step and its guard in one transaction, for any transport. */
+/**
+ * Runs a step or compensation of the demo saga in one transaction with its {@code Guard}, for any transport. The guard
+ * stores each request id, so a repeated step gets its first response, a step that arrives after its compensation is
+ * refused with 409, and the compensation of a step that never ran does nothing.
+ */
 final class GuardedWork {
     private final Business business;
     private final Guard guard;

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Locale;
 import tallygate.callback.provider.read.JsonValue;
 
-/** The sample order, stock, coupon and payment steps. Pending changes are never shown as final. */
+/**
+ * The business logic of the demo saga's four services: order, stock, coupon and payment. Each constant has the URL
+ * paths of its step and compensation, and the SQL of its tables. Pending changes are never shown as final.
+ */
 enum OrderFlow implements Business {
     ORDER("/create", "/cancel", """
         CREATE TABLE IF NOT EXISTS orders (

@@ -20,7 +20,10 @@ import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
 
-/** A sample HTTP service on loopback, with step, compensation, status, ledger and fault-injection endpoints. */
+/**
+ * One participant of the demo saga, as an HTTP service on loopback. Beside its step and compensation it serves a
+ * request's status at {@code /requests/ID}, its totals at {@code /books}, and {@code /switch} to simulate a fault.
+ */
 final class SampleService implements AutoCloseable {
     private static final int BODY_BYTES_MAX = 1 << 20;
     private static final long LATE_MILLIS = 4_000;

@@ -34,9 +34,11 @@ public final class BookingSettings {
             new Format("currency", "[A-Z]{3}", "an ISO 4217 code such as USD"));
 
     /**
+     * A setting that an endpoint must set or decline in production.
+     *
      * @param example a value, or a placeholder in capitals
      * @param reason the key of the message that says what goes wrong without the setting
-     * @param applies tests the names of the endpoint's other keys
+     * @param applies given the names of the endpoint's other keys, whether the setting is required
      */
     public record Required(String key, String example, String reason, Predicate<Set<String>> applies) {
         private Required(String key, String example, String reason) {
@@ -51,7 +53,7 @@ public final class BookingSettings {
             return ResourceBundle.getBundle(BUNDLE, locale).getString(reason);
         }
 
-        /** Follows the key's name, and gives the line to add. */
+        /** The error text that follows the key's name. It gives the line to add to the configuration. */
         public String advice(Locale locale) {
             return ResourceBundle.getBundle(BUNDLE, locale)
                     .getString("required")
@@ -109,6 +111,7 @@ public final class BookingSettings {
                 .toList();
     }
 
+    /** Removes the required settings whose value is {@code none}, so that the provider sees them as unset. */
     public static Credentials withoutDeclined(String provider, Credentials credentials) {
         return credentials.without(required(provider).stream()
                 .map(Required::key)

@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.recipe.RecipeReader;
 
-/** The YAML recipes that come with the gateway: every file in the resource folder {@code providers}. */
+/**
+ * Loads the <em>recipes</em> (provider definitions in YAML) that come with the gateway: every file in the resource
+ * folder {@code providers}.
+ */
 final class BuiltInRecipes {
     private static final String FOLDER = "/tallygate/callback/provider/providers/";
 

@@ -50,6 +50,7 @@ final class EndpointProvider implements BoundProvider {
      * Settings other than keys.
      *
      * @param notes the provider's documentation
+     * @param samples recognises the header that marks a generated test callback
      */
     record Rules(
             EndpointOptions options,
@@ -70,6 +71,10 @@ final class EndpointProvider implements BoundProvider {
         this.keys = provider.keys().stream().map(rules.validity()::applyTo).toList();
     }
 
+    /**
+     * Verifies the request. The result is a hint, which a query must confirm, if a signed event lacks data for booking,
+     * or if the request is one that this provider sends unsigned. Any other result gets the endpoint's event settings.
+     */
     @Override
     public VerificationResult judge(RawRequest request, Optional<Instant> at) {
         VerificationResult result = verify(request, at);
@@ -153,6 +158,8 @@ final class EndpointProvider implements BoundProvider {
         if (rules.samples().isOn(request)) {
             return List.of();
         }
+        // A request that was rejected only for its time or by the endpoint's configuration may have a valid signature.
+        // It is then verified again, without the time check.
         boolean mayBeSigned = switch (reason) {
             case TIMESTAMP_EXPIRED, TIMESTAMP_IN_FUTURE -> true;
             // Without a secret, the list of senders may be all that keeps strangers out.

@@ -40,7 +40,11 @@ record OrderField(JsonPath path, boolean isFromRoot) {
         return fields;
     }
 
-    /** The rest of a pointer that leads through the given one: /metadata/cart of /data/object/metadata/cart. */
+    /**
+     * This field relative to the object at the given pointer, for API responses that lack the webhook's wrapper. For
+     * example, /data/object/metadata/cart below /data/object is /metadata/cart. Empty unless the field is a pointer
+     * that leads through that object.
+     */
     Optional<OrderField> below(String pointer) {
         List<String> outer =
                 pointer.isEmpty() ? List.of() : JsonPath.of(pointer).steps();

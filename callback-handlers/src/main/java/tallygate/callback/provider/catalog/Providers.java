@@ -29,7 +29,10 @@ import tallygate.callback.provider.recipe.ProviderNotes;
 import tallygate.callback.provider.recipe.RecipeDefinition;
 import tallygate.callback.provider.recipe.RecipeReader;
 
-/** The provider registry: built-in YAML recipes, providers written in Java, and the operator's own recipes, by name. */
+/**
+ * The provider registry, by name. It holds the providers written in Java, and the built-in and the operator's own
+ * <em>recipes</em>, which are definitions in YAML. {@link #bind} turns one into the verifier of an endpoint.
+ */
 public final class Providers {
     /** Providers implemented in Java. */
     private static final List<ProviderDefinition> CODED = CodeProviders.all();

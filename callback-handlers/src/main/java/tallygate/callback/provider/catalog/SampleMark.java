@@ -12,9 +12,10 @@ import tallygate.signature.Hmac;
 import tallygate.signature.RawRequest;
 
 /**
- * Marks a generated webhook as a test, also in a format that has no field for that. The mark is a header with a MAC
- * under the endpoint's secrets, so that a payer who relays a genuine notification cannot keep it out of the live
- * totals. An endpoint without a secret, such as one with only Alipay's public key, neither makes nor accepts a mark.
+ * Marks a webhook that the gateway has generated (a <em>sample</em>) as a test, also in a format that has no field for
+ * that. The mark is a header with a MAC under the endpoint's secrets. Otherwise a payer who relays a genuine
+ * notification could add the header and keep the payment out of the live totals. An endpoint without a secret, such as
+ * one with only Alipay's public key, neither makes nor accepts a mark.
  */
 final class SampleMark {
     private static final String HEADER = "Tallygate-Sample";

@@ -35,6 +35,10 @@ final class AlipayEvents {
 
     private AlipayEvents() {}
 
+    /**
+     * Reads one notification. A successful or finished trade books a payment, and refund fields book a refund. An event
+     * that <em>announces</em> money books none, and the ledger reports it until other events have booked that money.
+     */
     static PaymentEvent read(FormFields fields, byte[] content) {
         String status = fields.text("trade_status");
         String trade = fields.text("trade_no");
@@ -92,8 +96,9 @@ final class AlipayEvents {
     }
 
     /**
-     * A trade finishes when it can no longer be refunded, and that notice repeats its payment or its last refund. A
-     * trade that allows no refunds finishes at once, so that the notice is news.
+     * When the movement was made that a {@code TRADE_FINISHED} notice only repeats: the payment or its last refund. A
+     * trade finishes when it can no longer be refunded. One that allows no refunds finishes at once, so a trade that
+     * finishes within Alipay's retry period gives an empty result, and its notice counts as new.
      */
     private static Optional<Instant> restatedAt(FormFields fields) {
         Optional<Instant> finished = time(fields, "gmt_close").or(() -> time(fields, "notify_time"));

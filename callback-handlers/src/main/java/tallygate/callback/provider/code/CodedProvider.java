@@ -18,8 +18,11 @@ import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
 /**
- * A provider implemented in Java and bound to one endpoint.
+ * Adapts the {@link Scheme} of a provider that is implemented in Java, with one endpoint's keys, to
+ * {@link BoundProvider}. It turns the scheme's exceptions into rejections with the response that the provider expects.
  *
+ * @param maker generates test callbacks; empty if the endpoint has no key to sign them
+ * @param isSlow whether verification must run off the event loop
  * @param spelling how the provider writes a currency code
  */
 record CodedProvider(

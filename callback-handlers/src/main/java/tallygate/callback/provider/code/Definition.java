@@ -11,8 +11,10 @@ import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.ProviderDefinition;
 
 /**
- * The definition of a provider that is implemented in Java instead of a recipe.
+ * The definition of a provider that is implemented in Java instead of YAML. Most such providers declare one, with the
+ * settings that they take and the function that builds their verifier.
  *
+ * @param isUnsigned whether no callback is signed, so that a query to the provider must confirm each one
  * @param hasHints whether some callbacks are unsigned and need confirmation
  * @param binder validates the keys and builds the provider
  */

@@ -10,7 +10,10 @@ import tallygate.callback.provider.read.EventBuilder;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
 
-/** Reads Google Play's notifications. They name no amount, so they only announce money. */
+/**
+ * Reads Google Play's notifications. They name no amount, so they book nothing and only announce that money came in or
+ * went out. The ledger reports such an event unless a query to the Play Developer API finds the order.
+ */
 final class GooglePlayEvents {
     private static final Map<String, String> ONE_TIME_TYPES = Map.of("1", "purchased", "2", "canceled");
     private static final Map<String, String> SUBSCRIPTION_TYPES = Map.ofEntries(

@@ -26,8 +26,9 @@ interface Scheme {
     }
 
     /**
-     * The events of a rejected request of which a part is still authentic: its encryption, if its signature has failed,
-     * or the other way round. A change to the other part must not make a stored event look new.
+     * The events of a rejected request that the provider has provably sent: it decrypts although its signature has
+     * failed, or the other way round. The gateway counts these events but never delivers them. Tampering with the part
+     * that failed must not make a stored event look new.
      */
     default List<PaymentEvent> readRejected(RawRequest request, Instant at)
             throws VerificationException, UnreadableException {

@@ -28,6 +28,10 @@ import tallygate.signature.WireText;
 /**
  * China UnionPay online gateway 5.1.0. The form includes its signing certificate, which must chain to UnionPay's root
  * and be issued to UnionPay itself rather than to another customer of that CA.
+ *
+ * <p>A merchant may use a shared {@code secure-key} instead; the form's {@code signMethod} says which applies.
+ *
+ * @param trust validates signing certificates; empty if the endpoint has only a secure key
  */
 record UnionPay(Optional<UnionPayTrust> trust, Secret secureKey, EndpointOptions options) implements Scheme {
     /** The third part of the common name in UnionPay's certificates. */

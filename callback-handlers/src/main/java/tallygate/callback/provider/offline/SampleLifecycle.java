@@ -26,7 +26,10 @@ import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.signature.LetterCase;
 
-/** The sample webhooks of one payment with a partial refund and a dispute, from {@code lifecycles.yaml}. */
+/**
+ * Generates a provider's test webhooks for one payment with a partial refund and a dispute, by filling in the templates
+ * of {@code lifecycles.yaml}. The command line signs them, so that a shop can be tested without the provider.
+ */
 public final class SampleLifecycle {
     /** A stage of the sample payment. */
     public enum Step {

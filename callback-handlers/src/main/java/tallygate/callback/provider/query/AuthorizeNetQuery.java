@@ -16,8 +16,9 @@ import tallygate.callback.provider.read.JsonWriter;
 import tallygate.callback.provider.read.UnreadableException;
 
 /**
- * Completes Authorize.Net's webhooks. A refund's does not name its payment, a void's does not say whether a payment or
- * a refund was voided, and an approval after a fraud review does not say whether it is a sale.
+ * Queries Authorize.Net for what its webhooks leave out, before they are booked. The webhook of a refund does not name
+ * its payment, that of a void does not say whether a payment or a refund was voided, and that of an approval after a
+ * fraud review does not say whether the transaction is a sale.
  */
 final class AuthorizeNetQuery implements StateQuery {
     private static final String REFUND = "net.authorize.payment.refund.created";
@@ -51,6 +52,7 @@ final class AuthorizeNetQuery implements StateQuery {
         this.transactionKey = transactionKey;
     }
 
+    /** True for the webhooks that need the query: refunds, voids, and fraud approvals with response code 1. */
     @Override
     public boolean completes(PaymentEvent signed) {
         return signed.effect().isPresent()
@@ -103,7 +105,10 @@ final class AuthorizeNetQuery implements StateQuery {
                 : new Found.Known(PaymentStatus.ENDED_UNPAID, List.of(webhook));
     }
 
-    /** Keeps the webhook's id and digest, so that it stays a duplicate of an event stored without API keys. */
+    /**
+     * Ties a refund to its payment, and turns the void of a refund into a reversal of that refund. The event keeps the
+     * webhook's id and digest, so that it stays a duplicate of an event stored without API keys.
+     */
     private static PaymentEvent refund(PaymentEvent webhook, String payment) {
         String id = webhook.providerTxnId();
         boolean isVoid = webhook.eventType().equals(VOID);

@@ -78,8 +78,9 @@ final class GooglePlayQuery implements StateQuery {
     }
 
     /**
-     * Returns the events of the purchase's orders, followed by the notification itself. If the notification says that
-     * money moved and Google does not know its order, its announcement stays, which opens a discrepancy.
+     * Returns the events of the purchase's orders, followed by the notification itself. A notification of a charge or
+     * refund <em>announces</em> money without an amount. That announcement is removed once Google's response accounts
+     * for it. If Google does not know the order, it stays and opens a discrepancy.
      */
     private Found complete(PaymentEvent event, QueryTools tools)
             throws InterruptedException, QueryFailure, UnreadableException {

@@ -20,8 +20,9 @@ import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.UnreadableException;
 
 /**
- * Lists the refunds and chargebacks of the last 30 days (purchases.voidedpurchases.list). The list has no amounts, so
- * each entry's order is fetched. Google keeps no list of purchases.
+ * Lists Google Play's refunds and chargebacks of the last 30 days (purchases.voidedpurchases.list), so that the
+ * periodic <em>gap check</em> can recover those whose notification was lost. The list has no amounts, so each entry's
+ * order is fetched. Google keeps no list of purchases.
  */
 final class GooglePlayVoidedPurchases implements EventList {
     /** Each entry costs two more calls, and a page must end well within the gap check's lease. */

@@ -176,7 +176,10 @@ final class StripeQuery implements StateQuery, EventList {
         return "/data/object";
     }
 
-    /** The order may be on the payment, its Session, its invoice, or the Session that began its subscription. */
+    /**
+     * Fetches the objects that may name a payment's order: the payment, its Checkout Session, its invoice, and the
+     * Session that began its subscription. Each becomes an event that carries its order field and books nothing.
+     */
     @Override
     public Found queryOrderReferences(String paymentId, QueryTools tools) throws InterruptedException {
         String id = Api.encoded(paymentId);
@@ -232,8 +235,10 @@ final class StripeQuery implements StateQuery, EventList {
     }
 
     /**
-     * A renewal inherits the Session's order, after any of its own. The first invoice is the Session's own payment, so
-     * if both name an order, the better field decides, as it does between their webhooks.
+     * The order references of the Session that began a subscription. A renewal inherits the Session's order only if it
+     * names none itself. The first invoice is the Session's own payment, so if it names an order too, the Session is
+     * also returned as a direct reference. The field that is first in {@link #ORDER_FIELDS} then wins, as between
+     * webhooks.
      */
     private static Stream<PaymentEvent> startReferences(JsonValue session, JsonValue invoice) {
         PaymentEvent inherited = orderReference(session, session.scalarAt("/subscription"));

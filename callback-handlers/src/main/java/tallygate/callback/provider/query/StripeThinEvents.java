@@ -24,9 +24,10 @@ import tallygate.callback.provider.read.JsonWriter;
 import tallygate.callback.provider.read.Moments;
 
 /**
- * Fetches the snapshot form of a thin event, which only names its object
- * (docs.stripe.com/webhooks/thin-event-idempotency). The notification lacks {@code snapshot_event}. The retrieved event
- * has it if there is a corresponding snapshot event. Some types, such as {@code v1.refund.succeeded}, are only thin.
+ * Fetches the <em>snapshot</em> form of a Stripe event, which includes its object, for a <em>thin</em> event, which
+ * only names the object (docs.stripe.com/webhooks/thin-event-idempotency). The notification lacks
+ * {@code snapshot_event}. The retrieved event has it if there is a corresponding snapshot event. Some types, such as
+ * {@code v1.refund.succeeded}, are only thin.
  */
 final class StripeThinEvents {
 
@@ -60,7 +61,10 @@ final class StripeThinEvents {
         return type.startsWith(PREFIX) && FETCHED.matcher(type).matches();
     }
 
-    /** See {@link StateQuery#fetchesFullEvent}. */
+    /**
+     * Returns at most one event, whose content is the snapshot event. If Stripe has none and the thin event may move
+     * money, a snapshot is built from the object's present state. The result's payment status has no meaning.
+     */
     Found fetch(PaymentEvent thin, QueryTools tools) throws InterruptedException {
         JsonValue notification = content(thin);
         String context = notification.scalarAt("/context");

@@ -40,6 +40,7 @@ final class WechatQuery implements StateQuery {
     /**
      * @param subMerchants a partner's sub-merchants, which are tried in turn; empty for a direct merchant
      * @param appIds those whose notifications the endpoint accepts; empty for all
+     * @param prefersTransactionId whether to query by WeChat Pay's transaction id even if the order number is known
      */
     WechatQuery(WechatApi wechat, List<String> subMerchants, List<String> appIds, boolean prefersTransactionId) {
         this.appIds = appIds;
@@ -75,7 +76,10 @@ final class WechatQuery implements StateQuery {
                 : result;
     }
 
-    /** A merchant without combined payments gets a 4xx, which leaves the order unknown. No other failure does. */
+    /**
+     * Looks an unknown order up as a combined payment, which pays several sub-orders at once. A merchant without that
+     * product gets a 4xx, which leaves the order unknown. Only a temporary failure is returned as a failure.
+     */
     private Found askCombined(Subject subject, QueryTools tools, Found unknown) throws InterruptedException {
         Found combined = query(
                 "/v3/combine-transactions/out-trade-no/" + Api.encoded(subject.orderId()),
@@ -226,6 +230,11 @@ final class WechatQuery implements StateQuery {
                 .orElse(all.getFirst());
     }
 
+    /**
+     * Sends one query, and passes the response to the reader only if WeChat Pay's signature on it is valid.
+     *
+     * @param readsUnsignedErrors whether the reader also gets an error response that has no signature
+     */
     private Found query(String resource, QueryTools tools, boolean readsUnsignedErrors, ApiResult.Reader reader)
             throws InterruptedException {
         ApiResult result = ApiResult.send(wechat.get(resource, tools), tools);

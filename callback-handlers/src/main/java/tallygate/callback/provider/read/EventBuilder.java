@@ -17,7 +17,11 @@ import tallygate.callback.PaymentFacts;
  * Builds a {@link PaymentEvent} from a provider's fields. Characters that a database text column would reject are
  * replaced.
  *
- * The event's digest tells a redelivery from a different event under the same id. It covers the fields given to
+ * <p>An event's <em>effect</em> is the movement of money that it books, such as {@code paid:pi_123}. An event without
+ * one may <em>announce</em> money, and the ledger reports it to an operator until an entry matches. Unless the reader
+ * declares otherwise, such a refund or dispute announces outgoing money, and a payment an unknown movement.
+ *
+ * <p>The event's digest tells a redelivery from a different event under the same id. It covers the fields given to
  * {@link #digestField} and the standard fields as of {@link #freezeDigest}.
  */
 @SuppressWarnings("InlineMeSuggester") // its annotation is not on the class path
@@ -192,7 +196,7 @@ public final class EventBuilder {
         return announces(direction, Announcement.ANY);
     }
 
-    /** The same for a total that the event states beside its own amount. Call it after {@link #amount}. */
+    /** Declares that the movements in this direction add up to at least this total. Call it after {@link #amount}. */
     public EventBuilder announcesTotal(Direction direction, String total, Amounts rule) {
         totalMinor = rule.minor(total, currency);
         return announcesTotal(direction);
@@ -253,6 +257,7 @@ public final class EventBuilder {
         return this;
     }
 
+    /** If true, the event's own order field is not the shop's order, and the order is taken from its payment. */
     public EventBuilder inheritsOrder(boolean inherits) {
         inheritsOrder = inherits;
         return this;

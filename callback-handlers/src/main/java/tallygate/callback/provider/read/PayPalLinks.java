@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads what PayPal states only in the {@code links} of an object. */
+/** Reads PayPal's objects for both webhooks and queries: their order fields, and what only their links state. */
 public final class PayPalLinks {
     private static final Pattern PAYMENT = Pattern.compile("/payments/(?:captures?|sale)/([^/?]+)$");
 

@@ -6,7 +6,7 @@ import tallygate.signature.HashAlgorithm;
 import tallygate.signature.Hmac;
 import tallygate.signature.PublicKeyAlgorithm;
 
-/** The words for algorithms in a definition. */
+/** Maps the names that a provider's YAML definition may give as {@code algorithm} to signature algorithms. */
 final class AlgorithmNames {
     private static final Map<String, Algorithm> BY_NAME = Map.ofEntries(
             Map.entry("hmac-md5", new Algorithm.Keyed(Hmac.Hash.MD5)),

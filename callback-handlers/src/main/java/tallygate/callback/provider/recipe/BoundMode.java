@@ -7,7 +7,11 @@ import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.Reason;
 
-/** A signing mode bound to an endpoint's keys. */
+/**
+ * Checks a request's signature by one signing scheme (a <em>mode</em>) of a provider's YAML definition.
+ *
+ * @param verifiers the endpoint's keys for this mode; empty if it has none
+ */
 record BoundMode(Mode mode, List<KeyVerifier> verifiers) {
     BoundMode {
         verifiers = List.copyOf(verifiers);
@@ -69,6 +73,7 @@ record BoundMode(Mode mode, List<KeyVerifier> verifiers) {
         return checkKeys(scope, parsedSignature.get());
     }
 
+    /** Valid if any candidate key made any of the request's signatures over any of the mode's signed contents. */
     private SignatureResult checkKeys(Scope scope, ParsedSignature parsedSignature) throws UnreadableException {
         Optional<Algorithm> algorithm = mode.algorithm().of(scope);
         if (algorithm.isEmpty()) {
@@ -130,7 +135,7 @@ record BoundMode(Mode mode, List<KeyVerifier> verifiers) {
         return !verifier.key().id().startsWith(KeyVerifier.DERIVED_ID_PREFIX);
     }
 
-    /** A copy that tries keys with explicit ids regardless of the id in the request. */
+    /** For diagnosing a rejection: a copy that tries the keys with explicit ids, whichever id the request names. */
     BoundMode ignoringKeyId() {
         return new BoundMode(
                 mode,

@@ -13,10 +13,12 @@ import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.LetterCase;
 
 /**
- * Builds the canonical string of fields that a provider signs.
+ * Builds the canonical string of fields that a provider signs, which its YAML definition reads as {@code canonical}.
+ * For example, {@code b=2&sign=x&a=1} without {@code sign} and ordered by name gives {@code a=1&b=2}.
  *
  * @param except fields that are left out, by name
  * @param prefix includes only fields whose name has this prefix, ignoring case; empty for all
+ * @param join the separator between two fields
  */
 record Canonical(Of of, Set<String> except, String prefix, Order order, boolean keepsEmpty, Form form, String join) {
     Canonical {

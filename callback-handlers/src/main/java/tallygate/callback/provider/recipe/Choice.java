@@ -5,7 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import tallygate.callback.provider.read.UnreadableException;
 
-/** An ordered list of sources for one field. The first that applies and is not empty supplies the value. */
+/**
+ * The places where a provider's YAML definition looks for one field of an event, in order. The first whose condition
+ * matches and whose value is not empty supplies the field. For example, Stripe's order number is
+ * {@code metadata.order_id}, or else {@code client_reference_id}.
+ */
 record Choice(List<Alternative> alternatives) {
     static final Choice NONE = new Choice(List.of());
 

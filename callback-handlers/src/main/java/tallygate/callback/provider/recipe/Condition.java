@@ -5,7 +5,10 @@ import java.util.regex.Pattern;
 import tallygate.callback.provider.read.Decimals;
 import tallygate.callback.provider.read.UnreadableException;
 
-/** The condition of a rule. All tests must match; an empty list always matches. */
+/**
+ * A condition on a request in a provider's YAML definition, such as {@code when: {"event:type": "refund.*"}}. Each test
+ * compares one value with patterns. All tests must match; an empty list always matches.
+ */
 record Condition(List<Test> tests) {
     static final Condition ALWAYS = new Condition(List.of());
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}(\\.[0-9]{1,18})?");

@@ -19,7 +19,10 @@ import tallygate.callback.provider.read.JsonWriter;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.HashAlgorithm;
 
-/** Extracts events from a verified request by a definition's rules. */
+/**
+ * Extracts events from a verified request by the {@code events} section of a <em>recipe</em>, which is a provider's
+ * YAML definition. The {@link Scope} gives the recipe's templates access to the request.
+ */
 final class EventReader {
     private final EventRule rule;
 
@@ -89,6 +92,10 @@ final class EventReader {
         return events;
     }
 
+    /**
+     * Reads one event. The main fields come first and make up the digest, by which a redelivery is recognised. Then
+     * come the overrides, the links to the payment, the effect (the money that is booked), and the announcement.
+     */
     private PaymentEvent event(Scope scope, byte[] content, boolean isBodySigned) throws UnreadableException {
         EventRule.Fields fields = rule.fields();
         String type = readField(scope, "type", fields.type());
@@ -268,6 +275,12 @@ final class EventReader {
         }
     }
 
+    /**
+     * Sets the event's <em>announcement</em>: money that it mentions but does not book, and that the ledger reports
+     * until an entry matches. A total in a field of its own, such as the sum refunded so far, comes first. Otherwise an
+     * event with an ordinary effect announces nothing, and any other takes the first matching rule or the builder's
+     * default.
+     */
     private void announce(Scope scope, EventBuilder draft, Optional<Amounts> unit) throws UnreadableException {
         for (EventRule.AnnouncementChoice choice : rule.announces()) {
             String total = choice.total().text(scope);

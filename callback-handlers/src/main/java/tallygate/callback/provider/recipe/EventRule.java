@@ -9,12 +9,15 @@ import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.read.Amounts;
 
 /**
- * The {@code events} section of a recipe: the rules that extract events from a verified request.
+ * The {@code events} section of a provider's YAML definition: the rules by which {@link EventReader} extracts events
+ * from a verified request. An event <em>announces</em> money that it mentions but does not book, and the ledger reports
+ * the event until an entry matches.
  *
  * @param each the location of a batch; empty for a single event
  * @param inner the location of JSON embedded as a string
  * @param restates the events that only repeat a movement, each with the time of that movement
  * @param digest additional values for the content digest
+ * @param effects which events book which movement of money; the first that matches applies
  * @param test conditions of which any marks a test event
  * @param ping conditions of which any marks a signed URL test
  * @param noMovement conditions of which any marks an event that announces nothing
@@ -85,8 +88,12 @@ record EventRule(
     record TimeChoice(Condition when, Template value, TimeUnit unit) {}
 
     /**
+     * A rule by which an event books the movement {@code kind:reference}, such as {@code paid:pi_123}.
+     *
+     * @param reverses the key of the effect that this one undoes
      * @param authorised the authorised amount, where the uncaptured rest is reported as a refund
      * @param uncaptured that rest, where the event's amount still includes it
+     * @param formerKey the key under which earlier versions stored this effect, so that it is not booked again
      */
     record EffectChoice(
             Condition when,
@@ -100,7 +107,7 @@ record EventRule(
 
     /**
      * @param isTotal whether the event's amount is the sum of the payment's movements in that direction
-     * @param total where an event that may book one of them itself states that sum
+     * @param total the field that holds that sum, for an event that may also book one of the movements itself
      */
     record AnnouncementChoice(
             Condition when, Announcement.Direction direction, Choice reference, boolean isTotal, Choice total) {}

@@ -11,7 +11,10 @@ import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 
-/** Parses a recipe's {@code events} section. */
+/**
+ * Parses the {@code events} section of a provider's YAML definition into an {@link EventRule}. A mistake does not
+ * throw: it is recorded in the {@link Section}, so that all errors of a file are reported together.
+ */
 final class EventRuleReader {
     private final Section section;
 
@@ -159,6 +162,7 @@ final class EventRuleReader {
         List<EventRule.AnnouncementChoice> rules = new ArrayList<>();
         for (Section rule : section.sections("announces")) {
             rule.required("money");
+            // "total" is either true, if the event's amount is the total, or an expression such as json:/refund_amount.
             boolean namesTotal = rule.text("total", "").contains(":");
             rules.add(new EventRule.AnnouncementChoice(
                     Expressions.condition(rule, "when"),

@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import tallygate.config.source.Node;
 
-/** Reads templates, conditions and choices out of a definition's sections. */
+/**
+ * Parses the three kinds of value in a provider's YAML definition: a {@link Template} builds a text from the request, a
+ * {@link Condition} tests such texts, and a {@link Choice} takes the first of several templates that has a value.
+ */
 final class Expressions {
     private Expressions() {}
 

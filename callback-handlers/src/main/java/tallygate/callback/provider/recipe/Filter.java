@@ -14,7 +14,10 @@ import tallygate.callback.provider.read.Minifier;
 import tallygate.signature.HashAlgorithm;
 import tallygate.signature.LetterCase;
 
-/** A transformation of a template value: {@code upper}, {@code sha256}, {@code hex} and so on. */
+/**
+ * Transforms a value in a template of a provider's YAML definition. For example, <code>{body|sha256|hex}</code> passes
+ * the request's body through the filters {@code sha256} and {@code hex}.
+ */
 @FunctionalInterface
 interface Filter {
     byte[] apply(byte[] value);

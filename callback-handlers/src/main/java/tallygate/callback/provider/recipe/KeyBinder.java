@@ -16,7 +16,10 @@ import tallygate.signature.SigningKey;
 import tallygate.signature.UnusableKeyException;
 import tallygate.signature.VerificationKey;
 
-/** Decodes an endpoint's keys once and creates their verifiers and test signers. */
+/**
+ * Decodes an endpoint's keys once, for each signing scheme ({@link Mode}) of a provider's YAML definition. It creates
+ * their verifiers, and the signers of test callbacks. An unusable key is added to the caller's list of problems.
+ */
 final class KeyBinder {
     static final String TEST_KEY = "test-private-key";
 

@@ -7,9 +7,11 @@ import java.util.Optional;
 import tallygate.callback.provider.Credentials;
 
 /**
- * Selects and decodes the keys of a mode.
+ * Says which of an endpoint's configured keys belong to one signing scheme ({@link Mode}) of a provider's YAML
+ * definition, and how they are decoded. For example, Svix's HMAC takes the {@code secrets} that lack the prefix
+ * {@code whpk_}.
  *
- * @param slots the settings that hold them
+ * @param slots the names of the settings that hold the keys
  * @param prefix a required prefix, which is stripped; empty for none
  * @param notPrefix a prefix that excludes an entry; empty for none
  * @param decodings all are tried, because sources disagree for some providers
@@ -22,7 +24,9 @@ record KeyRule(
         decodings = List.copyOf(decodings);
     }
 
-    /** A configured value and its slot. */
+    /**
+     * A configured key. Its slot is its place, such as {@code secrets[0]}; its id is empty unless one is configured.
+     */
     record Entry(String slot, String id, String text) {
         @Override
         public String toString() {

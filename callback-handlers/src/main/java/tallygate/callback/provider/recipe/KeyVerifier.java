@@ -7,8 +7,9 @@ import tallygate.callback.provider.HeldKey;
 import tallygate.signature.SignatureVerifier;
 
 /**
- * A configured key and its verifier.
+ * One key of an endpoint whose provider is defined in YAML, with the function that checks a signature by that key.
  *
+ * @param key the key's id and its place in the configuration
  * @param secret the secret, for schemes whose signed content includes it; empty for public keys
  * @param check verifies a signature with this key
  */
@@ -49,7 +50,10 @@ record KeyVerifier(HeldKey key, String secret, Check check) {
                         new KeyVerifier(key, secret, (_, signatures, content) -> hmac.matchesAny(signatures, content)));
     }
 
-    /** A copy that matches any key id. */
+    /**
+     * A copy whose id has {@link #DERIVED_ID_PREFIX}. {@link BoundMode} tries a key with such an id whichever id the
+     * request names, so a diagnosis can detect a request that names one key but was signed with another.
+     */
     KeyVerifier ignoringKeyId() {
         String id = key.id().startsWith(DERIVED_ID_PREFIX) ? key.id() : DERIVED_ID_PREFIX + key.slot();
         return new KeyVerifier(new HeldKey(id, key.slot()), secret, check);

@@ -6,13 +6,17 @@ import java.util.Set;
 import tallygate.callback.provider.read.UnreadableException;
 
 /**
- * One signing scheme of a provider, which may have several by product, version or event type.
+ * One signing scheme in a provider's YAML definition. A provider may have several, by product, version or event type.
  *
  * @param name for messages
  * @param when the requests it applies to
  * @param headers required headers
  * @param uniqueHeaders signed headers that must not be duplicated
+ * @param form where the signature is, and its syntax
+ * @param text the signature's encoding
  * @param contents alternatives for the signed content, all of which are tried
+ * @param canonical how fields are sorted and joined, if the signed content has such a string
+ * @param perItem the list in the body whose items each have their own signature, as with Adyen
  * @param agreements unsigned values that must equal signed ones, ignoring case
  */
 record Mode(

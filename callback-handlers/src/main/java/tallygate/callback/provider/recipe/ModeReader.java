@@ -12,7 +12,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tallygate.callback.provider.read.JsonPath;
 
-/** Parses one signature scheme from a recipe's {@code verify} list. */
+/**
+ * Parses one entry of the {@code verify} list in a provider's YAML definition into a {@link Mode}, which is one signing
+ * scheme. A mistake is recorded in the {@link Section}, and a placeholder lets parsing go on to find further errors.
+ */
 final class ModeReader {
     private static final Duration DEFAULT_WINDOW = Duration.ofMinutes(5);
 

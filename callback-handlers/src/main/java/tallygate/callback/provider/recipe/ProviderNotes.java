@@ -11,9 +11,11 @@ import tallygate.callback.EffectKind;
 import tallygate.callback.provider.read.Moments;
 
 /**
- * A provider's documentation: where to register the URL, its retry period and how the definition was validated.
+ * A provider's documentation: where to register the URL, its retry period and how the definition was validated. The
+ * gateway also reads facts from it, such as the event types to subscribe to and the refunds that are not notified.
  *
- * @param page texts by name and language, such as {@code retries-en} and {@code retries-zh}
+ * @param page the {@code page} section of the YAML file: facts such as {@code retries-for}, and texts by name and
+ *     language, such as {@code retries-en} and {@code retries-zh}
  * @param sources where each fact is from
  */
 public record ProviderNotes(Map<String, String> page, List<String> sources) {

@@ -28,8 +28,9 @@ import tallygate.signature.LetterCase;
 import tallygate.signature.RawRequest;
 
 /**
- * Generates test callbacks from a recipe's sample: renders it with a dummy signature, signs that, then renders it
- * again.
+ * Generates signed test callbacks for a provider that is defined in YAML. The definition has a <em>sample</em>: a
+ * request with placeholders such as <code>${order}</code>. The signature is part of that request, so the sample is
+ * rendered with a dummy signature, signed, and rendered again with the real one.
  */
 final class RecipeCallbackGenerator implements CallbackMaker {
     private static final Pattern PLACEHOLDER_PATTERN = Pattern.compile("\\$\\{([^}]+)}");

@@ -17,7 +17,10 @@ import tallygate.callback.provider.Problem;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.query.ApiQueries;
 
-/** A provider defined by a YAML recipe. */
+/**
+ * A provider whose definition is a YAML file, called a <em>recipe</em>. {@link #bind} gives each of the recipe's
+ * signing schemes (<em>modes</em>) its keys from one endpoint, and fails if no mode has a key.
+ */
 public final class RecipeDefinition implements ProviderDefinition {
     private final Recipe recipe;
 
@@ -124,7 +127,7 @@ public final class RecipeDefinition implements ProviderDefinition {
         return settings;
     }
 
-    /** Creates a generator for the first sample that this endpoint's keys can sign. */
+    /** Generates test callbacks from the first of the recipe's request templates that this endpoint's keys can sign. */
     private Optional<CallbackMaker> maker(KeyBinder binder, Endpoint endpoint, List<BoundMode> bound) {
         for (Sample sample : recipe.samples()) {
             for (BoundMode mode : bound) {

@@ -20,7 +20,11 @@ import tallygate.signature.LetterCase;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
-/** A recipe bound to an endpoint's keys. */
+/**
+ * Verifies and reads one endpoint's callbacks by a <em>recipe</em>, which is a provider's YAML definition. A provider's
+ * challenge to the URL is answered first. Any other request needs a valid signature by one of the recipe's signing
+ * schemes (<em>modes</em>). Then its timestamp and merchant are checked, and its events are read.
+ */
 final class RecipeProvider implements BoundProvider {
     private static final int UNREADABLE_STATUS = 400;
 

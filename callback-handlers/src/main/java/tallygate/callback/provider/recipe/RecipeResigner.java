@@ -19,7 +19,13 @@ import tallygate.signature.HashAlgorithm;
 import tallygate.signature.PublicKeyAlgorithm;
 import tallygate.signature.RawRequest;
 
-/** Re-signs a stored webhook with a recipe's signature scheme, if its timestamp and signature are in headers. */
+/**
+ * Gives a stored webhook a current timestamp and a new signature, so that a shop which checks the provider's timestamp
+ * accepts a late delivery. The webhook must first verify with a trusted key. This works for the signing schemes
+ * ({@link Mode}) of a YAML definition, or <em>recipe</em>, whose timestamp and signature are in headers.
+ *
+ * @param maker generates test callbacks; {@link #webhookOf} uses it to sign an event that was fetched from the API
+ */
 record RecipeResigner(Endpoint endpoint, List<BoundMode> modes, Optional<CallbackMaker> maker) implements Resigner {
     /** Stripe sends at most two signatures while a secret is rolled, and the WooCommerce plugin refuses more. */
     private static final int SIGNATURES_MAX = 2;

@@ -19,7 +19,11 @@ import tallygate.signature.Header;
 import tallygate.signature.LetterCase;
 import tallygate.signature.RawRequest;
 
-/** Diagnoses a rejection by undoing common in-transit changes. Not on the hot path. */
+/**
+ * Tells an operator why a callback failed verification, for a provider that is defined in YAML. It verifies the request
+ * again under other key ids and decodings of the secret, and with common proxy changes to body and URL undone. The
+ * first variant that verifies names the cause. Not on the hot path.
+ */
 record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> modes) {
     private static final int DIGEST_DIGITS = 16;
 

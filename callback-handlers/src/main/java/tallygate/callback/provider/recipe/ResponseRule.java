@@ -9,9 +9,11 @@ import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.RawRequest;
 
 /**
- * A response template, which may echo request values such as an order id or challenge.
+ * A response to the provider, as its YAML definition describes it. The body is a template, which may echo request
+ * values such as an order id or challenge.
  *
- * @param accepts the bodies that the provider takes in place of this one; empty if the definition does not say
+ * @param accepts the bodies that the provider counts as success in place of this one; empty if the definition does not
+ *     say
  */
 record ResponseRule(Condition when, int status, String contentType, Template body, List<Condition> accepts) {
     /** No provider's challenge is longer. */
@@ -47,8 +49,9 @@ record ResponseRule(Condition when, int status, String contentType, Template bod
     }
 
     /**
-     * Without {@code accepts}, a plain text must be repeated. Of JSON or XML it is unknown which part counts, so the
-     * status decides.
+     * The test by which the provider would judge the body of a shop's response to a forwarded webhook; empty if the
+     * status decides. Without {@code accepts}, the shop must send this rule's body if that is plain text, such as
+     * {@code success}. Of JSON or XML it is unknown which part counts, so there is no test.
      *
      * @param answer what this rule responds to the webhook
      */

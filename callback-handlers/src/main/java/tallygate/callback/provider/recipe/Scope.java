@@ -12,7 +12,11 @@ import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.RawRequest;
 
-/** The values that templates read during verification. Body, form and query are parsed lazily. Not thread-safe. */
+/**
+ * One request as the templates of a provider's YAML definition see it, such as {@code header:X} or {@code json:/id}.
+ * While the request is verified and read, callers set the signing scheme, the secret being tried, the batch item and
+ * the event's fields here. Body, form and query are parsed lazily. Not thread-safe.
+ */
 final class Scope {
     private final RawRequest request;
     private final Endpoint endpoint;

@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 import tallygate.callback.provider.read.UnreadableException;
 
 /**
- * The signature header of a verified request, for writing it again in the same layout.
+ * Writes the signature header of a verified request again with a new timestamp and signatures, in the layout in which
+ * it arrived, such as Stripe's {@code t=…,v1=…}. {@link RecipeResigner} needs this to forward an old webhook.
  *
  * @param text the header's value as received
  * @param parsed what {@code form} read from it
@@ -32,7 +33,7 @@ record SignatureHeader(String name, String text, SignatureForm form, ParsedSigna
         return Optional.empty();
     }
 
-    /** Whether it can hold a signature for each key. A header with empty entries is read by position and cannot. */
+    /** Whether the header can hold several signatures. One with empty entries is read by position, and cannot. */
     boolean holdsSeveral() {
         return switch (form.shape()) {
             case SignatureForm.Shape.Entries _ -> true;

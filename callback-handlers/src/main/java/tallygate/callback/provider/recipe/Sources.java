@@ -10,7 +10,10 @@ import tallygate.callback.provider.read.JsonPath;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
 
-/** The value sources of a definition: {@code body}, {@code header:X}, {@code json:/pointer} and so on. */
+/**
+ * Parses the expressions by which a provider's YAML definition reads a value of a request, such as {@code body},
+ * {@code header:X} or {@code json:/pointer}. Each becomes a {@link Source}, which is evaluated for every request.
+ */
 final class Sources {
     private static final int DIGEST_CHARACTERS = 32;
 

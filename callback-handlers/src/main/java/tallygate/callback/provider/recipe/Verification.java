@@ -5,7 +5,11 @@ import org.jspecify.annotations.Nullable;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.Reason;
 
-/** Tries each applicable signing mode. One success is enough; otherwise the failure that got furthest is reported. */
+/**
+ * Checks a request's signature against each signing scheme (<em>mode</em>) of a provider's YAML definition that applies
+ * to it. One success is enough. Otherwise the result is the failure that got furthest, so a wrong signature in one mode
+ * outranks a missing one in another. A mode without a key is reported only if no mode with a key applies.
+ */
 record Verification(List<BoundMode> modes) {
     SignatureResult of(Scope scope) throws UnreadableException {
         try {
