@@ -67,8 +67,8 @@ final class AdjustHandler extends ActionHandler<Adjust> {
                     + " delta_minor > 0";
 
     private static final String HELD_BY_ORDER = """
-        SELECT SUM(delta_minor) AS net FROM ledger_entry FORCE INDEX (k_order)
-         WHERE order_id = ? AND currency = ? HAVING MAX(delta_minor) > 0
+        SELECT SUM(IF(currency = ?, delta_minor, 0)) AS net FROM ledger_entry FORCE INDEX (k_order)
+         WHERE order_id = ? HAVING MAX(delta_minor) > 0
         """;
 
     /** Booking enters an adjustment a moment after its approval, or once its question is answered. */
@@ -151,7 +151,7 @@ final class AdjustHandler extends ActionHandler<Adjust> {
                             && other.amount().currency().equals(action.currency()))
                     .mapToLong(other -> other.amount().minor())
                     .sum();
-            summary = summary.append(session.prepare(HELD_BY_ORDER, IdColumns.column(action.order()), action.currency())
+            summary = summary.append(session.prepare(HELD_BY_ORDER, action.currency(), IdColumns.column(action.order()))
                     .first(row -> new Money(row.getLong("net") - refunding, action.currency()))
                     .filter(held -> held.minor() < action.amountMinor())
                     .map(held -> Sentence.of(Adjust.EXCEEDS_PAYMENT, held.text()))

@@ -636,6 +636,21 @@ class AnswerFlowTest {
         assertLedgerAddsUp();
     }
 
+    @Test
+    void aRefundInAnotherCurrencyThanItsPaymentNeedsAConfirmation() throws Exception {
+        start("");
+        shop.intent("A", 4500);
+        gateway.advance(ofSeconds(10));
+
+        var typed = gateway.command(
+                "ledger adjust --endpoint shop --currency USD --kind refunded --order A --amount 7 --reason typed"
+                        .split(" "));
+        gateway.advance(ofSeconds(10));
+
+        assertThat(typed.err()).contains("--exceeds-payment");
+        assertThat(received()).isEqualTo(Map.of("A", 4500L));
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aRejectedRefundIsShownOnTheOrderOfItsPayment(boolean isPaymentRejectedToo) throws Exception {
