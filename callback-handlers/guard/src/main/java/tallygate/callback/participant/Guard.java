@@ -10,6 +10,12 @@ import java.sql.SQLException;
  * transaction. A rollback removes the marker along with the work. Requires InnoDB or PostgreSQL, and at least READ
  * COMMITTED.
  *
+ * <p>For an effect in this database, call {@link #forward}, which inserts the row as DONE. On Go, do the work, call
+ * {@link #remember} and commit. For an external effect, call {@link #begin}, which inserts it as BEGUN, and commit. On
+ * Go, do the work, call {@link #finish}, which makes it DONE, and commit again. {@link #resume} also moves BEGUN to
+ * DONE, and {@link #markBegun} moves it back. {@link #refuse} makes a missing, BEGUN or DONE row REFUSED.
+ * {@link #compensate} makes any row COMPENSATED, even a missing one, and that status is final.
+ *
  * <p>The first statement is an upsert and always takes an exclusive lock, so concurrent requests for a step queue
  * instead of deadlocking on a shared one.
  */
@@ -34,7 +40,10 @@ public final class Guard {
     private static final int REFUSED = 3;
     private static final int KEEP_DAYS_MIN = 7;
 
-    /** Affects one row on insert and two if the row existed, with or without useAffectedRows. */
+    /**
+     * Affects one row on insert and two if the row existed, with or without useAffectedRows, because raising
+     * {@code visits} always changes the row. Every update raises that counter too, and the guard never reads it.
+     */
     private static final String MARK = """
         INSERT INTO saga_guard (request_id, status, compensated_by) VALUES (?, ?, ?)
             ON DUPLICATE KEY UPDATE visits = visits + 1
@@ -105,7 +114,7 @@ public final class Guard {
 
     /**
      * Call instead of {@link #remember} if the work has failed, but may have left an effect outside this transaction.
-     * The step then counts as begun.
+     * {@link #forward} has written DONE before the work, so this moves the row back. The step then counts as begun.
      */
     public void markBegun(Connection connection, String requestId) throws SQLException {
         requireTransaction(connection);
@@ -115,7 +124,9 @@ public final class Guard {
     }
 
     /**
-     * Call after a Go from {@link #forward}, to do a begun step in this transaction.
+     * Call after a Go from {@link #forward}, to do a begun step in this transaction. It is needed if an earlier attempt
+     * may have called {@link #begin} or {@link #markBegun}: the row is then still BEGUN, and {@link #remember} would
+     * throw.
      *
      * @return whether the step had been begun
      */
@@ -132,9 +143,14 @@ public final class Guard {
         }
     }
 
-    /** Rejects the step permanently, including late duplicates. Write nothing else in this transaction. */
+    /**
+     * Rejects the step permanently, including late duplicates. Write nothing else in this transaction. Call it in the
+     * transaction whose {@link #forward} returned Go; after a rollback, call {@link #forward} again first. Otherwise a
+     * duplicate may have done the step meanwhile, and this would overwrite its DONE.
+     */
     public void refuse(Connection connection, String requestId, String reason) throws SQLException {
         requireTransaction(connection);
+        // An existing row may be DONE or BEGUN, so each gets an update. The third adds the reason to a new row.
         if (!isInserted(connection, requestId, REFUSED, "")) {
             update(connection, REMEMBER, REFUSED, reason, requestId, DONE);
             update(connection, REMEMBER, REFUSED, reason, requestId, BEGUN);
@@ -243,6 +259,7 @@ public final class Guard {
         }
     }
 
+    /** Sets {@code status} and {@code text} (the response, or the compensation's id) if the status is {@code from}. */
     private static int update(Connection connection, String sql, int status, String text, String requestId, int from)
             throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {

@@ -66,12 +66,16 @@ final class AdjustHandler extends ActionHandler<Adjust> {
             "SELECT effect_key FROM ledger_entry FORCE INDEX (k_order) WHERE order_id = ? AND account <> ? AND"
                     + " delta_minor > 0";
 
+    /** The order's balance in one currency, if it has ever received money in it. "Held" does not mean a held task. */
     private static final String HELD_BY_ORDER = """
         SELECT SUM(IF(currency = ?, delta_minor, 0)) AS net FROM ledger_entry FORCE INDEX (k_order)
          WHERE order_id = ? HAVING MAX(delta_minor) > 0
         """;
 
-    /** Booking enters an adjustment a moment after its approval, or once its question is answered. */
+    /**
+     * The order's adjustments that have no ledger entry yet. Booking enters one a moment after its approval, or once
+     * its question is answered. {@code task_id <> 0} leaves out acceptances, which have no task.
+     */
     private static final String NOT_ENTERED = """
         SELECT h.task_id, h.kind, h.amount_minor, h.currency FROM hand_booking h FORCE INDEX (k_order)
          WHERE h.order_id = ? AND h.task_id <> 0 AND h.state = 'OPEN'
@@ -164,8 +168,9 @@ final class AdjustHandler extends ActionHandler<Adjust> {
     }
 
     /**
-     * Supplies the references that the ledger knows and the operator has left out. Empty if the endpoint does not
-     * exist.
+     * Plans the adjustment against what the ledger has, and supplies the references that the ledger knows and the
+     * operator has left out. It plans a new movement first, and restores a matching voided one instead only if the new
+     * one raises no question. Empty if the endpoint does not exist.
      */
     private Optional<Plan> plan(JdbcSession session, Adjust typed) throws SQLException {
         AdjustmentTasks.Target endpoint =
@@ -177,25 +182,31 @@ final class AdjustHandler extends ActionHandler<Adjust> {
                         Stream.of(endpoint.account()), endpoint.routing().formerAccounts().stream())
                 .toList();
         var table = new HandBookings(session);
+        // False means that the tasks restore no voided movement. They serve only to describe the booking as typed.
         HandBooking asTyped = booking(typed, tasks.of(typed, endpoint, false).getFirst());
+        // The named payments are those that the typed reference or payment id leads to.
         Set<Payment> named = new LinkedHashSet<>();
         for (String account : accounts) {
             LedgerStore.payments(session, account, List.of(asTyped.effect().lookupKey(), typed.paymentId()))
                     .forEach((id, payment) -> named.add(payment.periodOf(id)));
         }
+        // The neighbours are the order's payments, and recent ones that have this amount and no order.
         List<Payment> neighbours = table.neighbours(asTyped, accounts);
         var planner = new AdjustmentPlanner(named, neighbours);
+        // A change to a payment in seen outdates the request; see Plan.payments.
         Set<Payment> seen = new LinkedHashSet<>(named);
         neighbours.stream()
                 .filter(other -> typed.paymentId().isEmpty()
                         && other.entries().stream()
                                 .anyMatch(entry -> entry.order().equals(typed.order())))
                 .forEach(seen::add);
+        // beside() finds the stored hand bookings with the same reference or order.
         Set<HandBooking> earlier = table.beside(asTyped);
         String payment = asTyped.effect().collects() || !typed.paymentId().isEmpty()
                 ? typed.paymentId()
                 : planner.solePayment(typed.order(), endpoint.isTest());
-        // A live payment whose webhook is lost may have used the order's number again, so the operator has to say.
+        // An order with only test payments may also have a live one whose webhook is lost. Rather than guess that the
+        // money is live, the plan refuses it until the operator names the test or live payment.
         Optional<String> liveMoneyOnTestOrder =
                 typed.paymentId().isEmpty() && planner.isTestOrder(typed.order()) && !planner.isTestPayment(payment)
                         ? Optional.of(
@@ -261,7 +272,8 @@ final class AdjustHandler extends ActionHandler<Adjust> {
         Set<String> states = new TreeSet<>();
         Optional<AdjustmentTasks.Target> endpoint = tasks.endpoints().apply(action.endpoint());
         if (action.kind().sign() > 0 && endpoint.isPresent()) {
-            // The requester may have taken the wrong provider for the one whose webhook was missing.
+            // Money that another account books on the order outdates the request. The requester may have expected the
+            // missing webhook from this provider, although the customer paid through another one.
             states.addAll(session.prepare(
                             PAID_ELSEWHERE,
                             IdColumns.column(action.order()),
@@ -277,8 +289,9 @@ final class AdjustHandler extends ActionHandler<Adjust> {
     }
 
     /**
-     * Opens a discrepancy if the requester said that the shop has the money. The shop then has it by hand and the
-     * ledger does not know, so whatever the provider has reported meanwhile, or reports later, is delivered on top.
+     * Runs when the request is declined, is outdated or has expired. Opens a discrepancy if the requester said that the
+     * shop has the money. The shop then has it by hand and the ledger does not know, so whatever the provider has
+     * reported meanwhile, or reports later, is delivered on top.
      */
     @Override
     void notExecuted(JdbcSession session, Approved request) throws SQLException {

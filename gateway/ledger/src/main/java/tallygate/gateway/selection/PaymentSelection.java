@@ -33,8 +33,14 @@ import tallygate.gateway.task.work.LeasedHandler;
 /**
  * Applies a route's {@code select} condition just before a task is delivered, so that intake and booking do not depend
  * on it. It decides for the whole payment and all routes of the endpoint at once, by {@link SelectionRules}, and stores
- * the decisions. The task is then delivered, parked until a later event brings the fields that the condition reads, or
- * ended as ignored. Money that no route gets opens a {@code not-selected} discrepancy.
+ * the decisions. The task is delivered if its route is selected. The verdict {@code Wait} parks it until a later event
+ * brings the fields that the condition reads, and {@code Failed} fails it. If the route declines, or the payment is
+ * {@code TakenBy} another, it ends as ignored. Money that no route gets opens a {@code not-selected} discrepancy.
+ *
+ * <p>A route decides <em>by default</em> if the payment's own events still lack the fields when its wait is over.
+ * Example: route A selects {@code payload.site == 'eu'}, and B {@code payload.site != 'eu'}. A charge without a site
+ * waits, and B then takes it by default. If a later event says {@code eu}, the payment stays with B. A's task is
+ * ignored, and opens {@code selection-conflict} because B's decision {@code wasByDefault}.
  */
 public final class PaymentSelection {
     private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
@@ -96,12 +102,14 @@ public final class PaymentSelection {
         SelectingRoutes selecting = routes.apply(task.endpoint(), task.route());
         SelectingRoutes.Selector own = selecting.byRoute().get(task.route());
         if (own == null) {
-            // A reload has taken the route's condition away, or else the whole route, while the task was claimed.
+            // A reload has taken the route's condition away, or else the whole route, while the task was claimed. fed()
+            // has all routes of the endpoint, and this one as long as it is configured.
             return selecting.fed().contains(task.route())
                     ? Optional.empty()
                     : Optional.of(new Outcome.Park(Sentence.of("outcome.select-route-gone"), PAUSE_MIN));
         }
         TaskId id = task.lease().id();
+        // members() are the payment's tasks. A task that belongs to no payment has no later event to wait for.
         Set<String> waiting = selecting.byRoute().entrySet().stream()
                 .filter(route -> !payment.members().isEmpty()
                         && task.age().compareTo(route.getValue().waitMax()) < 0)
@@ -118,13 +126,15 @@ public final class PaymentSelection {
             return Optional.of(new Outcome.Permanent(Sentence.verbatim(error)));
         }
         boolean isUnselected = hasEffect && verdicts.values().stream().noneMatch(PaymentSelection::isSelected);
+        // mainTakesAll() means that the main route has no condition, so it gets what the others decline.
         boolean isLeftOver = isUnselected && !selecting.mainTakesAll();
         Optional<String> formerOwner = earlier.complete(stored).entrySet().stream()
                 .filter(decision ->
                         decision.getValue().isSelected() && !selecting.fed().contains(decision.getKey()))
                 .map(Map.Entry::getKey)
                 .findFirst();
-        // The undecided route may have no task for this event, so this one must stay to report the money.
+        // A declined task waits too if no route has the money and another route is undecided. That route may have no
+        // task for this event, so this task must stay to report the money if that route declines as well.
         if (verdict instanceof Verdict.Wait || (isLeftOver && verdicts.containsValue(new Verdict.Wait()))) {
             return Optional.of(waitForFields(task, own.waitMax()));
         }
@@ -150,8 +160,9 @@ public final class PaymentSelection {
     }
 
     /**
-     * The rule of {@code not-selected}, which also delivers the payment if a changed expression or a late event selects
-     * it. It leaves one that an operator has taken on, who may be booking it by hand.
+     * Decides again about the payment of a {@code not-selected} discrepancy. If a changed expression or a late event
+     * now selects it, the payment is delivered and the discrepancy is reported as gone. The method leaves alone a
+     * discrepancy that an operator has taken on, who may be booking the payment by hand.
      */
     public DiscrepancyRule.Verdict review(DiscrepancyRow open) {
         OptionalLong task = open.finding().task();
@@ -173,7 +184,13 @@ public final class PaymentSelection {
                 .anyMatch(PaymentSelection::isSelected);
     }
 
-    /** @param storesDefaults false for an event without an effect, which may come long before the payment is made */
+    /**
+     * Returns each selecting route's verdict, and <em>writes</em> the decisions if the task belongs to a payment. A
+     * newly selected route gets back its ignored tasks; {@code presentName} follows a renamed main route.
+     * {@code earlier.complete} adapts stored decisions to the present routes, and {@code earlier.toStore} marks the
+     * main route's new name. Decisions by default are written only with {@code storesDefaults}, which is false for an
+     * event without an effect, since that may come long before the payment is made.
+     */
     private Map<String, Verdict> decide(
             SelectingRoutes selecting,
             Payment payment,

@@ -29,12 +29,19 @@ import tallygate.gateway.task.store.LongIds;
  * Reads and writes table {@code hand_question}, inside the caller's transaction. A row asks an operator whether a
  * provider's movement and a hand booking are the same money. The operator does not write the row: resolving its
  * {@code booked-by-hand} discrepancy means "same money", and releasing its task means "another movement". The column
- * {@code answer} stays {@code NONE} until the next booking reads that, so several queries look at those tables too.
+ * {@code answer} stays {@code NONE} until the next booking reads that, so several queries look at those tables too. In
+ * the names here, "called" means "declared by an operator to be".
+ *
+ * <p>{@code answer} becomes {@code SAME}, {@code ANOTHER}, or {@code SAME_UNDELIVERED} if the movement must not be
+ * sent. {@code outcome} is what "same money" would do, such as {@code REPLACE} the hand booking; see
+ * {@link HandQuestion.Outcome}. It is {@code NOTHING}, with the answer {@code NOT_NEEDED}, if no task could be held.
+ * {@code is_part} means that the movement is a larger running total, which may include the hand booking.
  */
 final class HandQuestions {
     private static final String KIND = "d.kind = '" + LedgerFindings.BOOKED_BY_HAND + "'";
     private static final String DISCREPANCY =
             " discrepancy d ON d.source = q.account AND d.reference = q.reference AND " + KIND;
+    /** Only an operator's resolution is an answer. {@code RECONCILE} is the actor when the gateway resolves it. */
     private static final String IS_RESOLVED =
             "d.status = {discrepancy.resolved} AND d.resolved_by <> '" + DiscrepancyStore.RECONCILE.name() + "'";
 
@@ -53,7 +60,7 @@ final class HandQuestions {
     private static final MultiRowSql BY_BOOKING = MultiRowSql.of(SELECT + "q.booking_id IN ((…))", "?");
     private static final MultiRowSql BY_TASK = MultiRowSql.of(SELECT + "q.answer = 'NONE' AND q.task_id IN ((…))", "?");
 
-    /** Version 0.5.0 names the discrepancy after the effect that waits. */
+    /** Finds a task's question from version 0.5.0, which is only a discrepancy named after the effect that waits. */
     private static final String INHERITED = "SELECT d.biz_id, d.ours_minor, " + IS_RESOLVED
             + " AS is_resolved FROM discrepancy d WHERE d.source = ? AND d.reference = ? AND d.task_id = ? AND " + KIND
             + " AND (d.status <> {discrepancy.resolved} OR " + IS_RESOLVED + ")";
@@ -70,6 +77,11 @@ final class HandQuestions {
         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
         ON DUPLICATE KEY UPDATE task_id = VALUES(task_id), outcome = VALUES(outcome), answer = VALUES(answer)
         """;
+    /**
+     * Replacing a hand booking leaves a {@code CONFIRMED} row with task 0 under the movement's key, which gives the
+     * order. The query looks there for an adjustment that the shop did not have already, and that was called the same
+     * money.
+     */
     private static final String IS_DELIVERED_ADJUSTMENT = """
         SELECT 1 FROM hand_booking h STRAIGHT_JOIN hand_question q ON q.booking_id = CAST(h.task_id AS BINARY)
          WHERE h.order_id = (SELECT order_id FROM hand_booking WHERE reference = ? AND kind = ? AND task_id = 0 AND state = 'CONFIRMED' LIMIT 1)
@@ -140,6 +152,7 @@ final class HandQuestions {
         return new HandAnswers.Stored(questions, resolved, inherited, closed(bookings));
     }
 
+    /** Reads the resolved discrepancies on the open bookings' orders, which are all that 0.5.0 kept of an answer. */
     private List<HandAnswers.Inherited> closed(Collection<HandBooking> bookings) throws SQLException {
         List<String> orders = bookings.stream()
                 .filter(HandBooking::isOpen)

@@ -26,12 +26,15 @@ import tallygate.gateway.task.TaskId;
 /**
  * Makes one payment of the events that reach several accounts of a provider, so that its money is booked once.
  * Examples: one Stripe account has two endpoints; or a WeChat Pay v2 order is found by a query at the merchant's v3
- * account, and its webhook reaches the v2 account later.
+ * account, and its webhook reaches the v2 account later. The class also chooses such a payment's main route
+ * ({@link #withScopes}), and finds money that was booked twice for the ledger's check ({@code doubled}).
  *
  * <p>A payment's key is normally {@code account:id}. Each event also stores {@code *provider:id}, so that a race
  * between accounts fails on the unique index. A payment from before the second account was configured lacks that key.
- * An event therefore also reads the keys of its merchant's other accounts, in the statement that reads its own. A
- * <em>copy</em>, an event recovered from a statement or a query, stores those too, since its account is a guess.
+ * An event therefore also reads the keys of its merchant's other accounts, in the SQL query that reads its own. A
+ * <em>copy</em>, an event recovered from a provider's statement file or API, stores those too, since its account is a
+ * guess. Example: a webhook at account {@code eu} stores {@code eu:pi_1} and {@code *stripe:pi_1}. One at {@code us}
+ * reads {@code us:pi_1} and those two keys, and so joins the same payment.
  */
 final class SharedPayments {
     private static final String PROVIDER_KEY = "*";
@@ -63,6 +66,7 @@ final class SharedPayments {
     /** The keys that the task's payment may have beyond its account; none if the provider has no other account. */
     List<String> candidates(PaymentTask task) {
         Fact fact = task.fact();
+        // True leaves out the accounts of other merchants. A copy passes false, and so looks at those too.
         List<String> accounts = context.otherAccounts(task.event(), !isCopy(fact));
         if (accounts.isEmpty() || fact.ids().isEmpty() || fact.isAdjustment()) {
             return List.of();
@@ -100,8 +104,10 @@ final class SharedPayments {
     }
 
     /**
-     * Whether two accounts have entered the same movement in these records, as earlier versions did. The records stay
-     * apart, since their receivers have had both.
+     * Whether two accounts have entered the same movement in two stored payments, as earlier versions did. The caller
+     * then keeps those payments apart, since their receivers have had both entries. A <em>root</em> is the key of the
+     * row that holds a payment: {@code roots} are those that the task has joined so far, and {@code others} those that
+     * it would join next.
      */
     boolean clash(PaymentTask task, Collection<String> roots, Collection<String> others) {
         return roots.stream()
@@ -125,10 +131,13 @@ final class SharedPayments {
     /**
      * Decides for each new task whether its route is the payment's main route or an additional one, which is its
      * <em>scope</em>. A payment has one main route, and each of its accounts may name another. A new task therefore
-     * takes the scope that its receiver has in the payment, and counts as additional if the receiver is new to it.
+     * takes the scope that its receiver has in the payment, and counts as additional if the receiver is new to it. An
+     * entry has one carrier per scope, so two main tasks deliver it once, and a main and an additional task deliver it
+     * to both routes.
      */
     List<PaymentTask> withScopes(Payment before, List<PaymentTask> tasks) {
         List<String> own = tasks.getFirst().accounts();
+        // If all events belong to one account, under its present or an earlier name, no scope needs to change.
         if (Stream.concat(before.facts().stream(), tasks.stream().map(PaymentTask::fact))
                         .allMatch(fact -> own.contains(fact.account()))
                 && before.members().stream().allMatch(member -> member.account().isEmpty())) {
@@ -161,6 +170,9 @@ final class SharedPayments {
         List<Use> elsewhere = uses.stream()
                 .filter(use -> !task.accounts().contains(use.account()))
                 .toList();
+        // The task keeps its scope if no other account has a route in the payment. Otherwise it takes the scope that
+        // its route has there, or else that of another account's route to the same receiver. Failing both, it is main
+        // only if it was main and no other account has a main route in the payment.
         boolean isMain = elsewhere.isEmpty()
                 ? wasMain
                 : uses.stream()

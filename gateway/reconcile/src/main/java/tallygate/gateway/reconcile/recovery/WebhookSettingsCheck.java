@@ -88,16 +88,23 @@ public final class WebhookSettingsCheck {
     }
 
     /**
+     * Raises or resolves the account's alert. Two lists of the provider matter: its <em>event list</em>, in which the
+     * gap check looks for lost events, and its <em>webhook list</em>, which has the registered URLs and their event
+     * types. {@link GapCheck} reads both, because recovery must know which types the provider sends here. It returns
+     * what it has learned about the webhooks as a {@link Subscription}, or nothing if the account has no event list.
+     *
      * @param isRefused the provider's event list cannot be read, which is reported already
-     * @param hasLostEvents the last gap check has recovered some
+     * @param hasLostEvents the last gap check has recovered some events
      */
     public void check(String account, Account.Target target, boolean isRefused, boolean hasLostEvents)
             throws InterruptedException {
         Optional<Subscription> subscription = gaps.subscription(account, target);
+        // isListed() is false if the provider has no webhook list, or if reading it has failed. The only possible
+        // problem is then that the credentials may not read it, which is not reported if the event list fails too.
         if (subscription
                 .filter(found -> !found.isListed() && (found.problem().isEmpty() || isRefused))
                 .isPresent()) {
-            // A list that has failed says nothing about the webhook.
+            // An unread webhook list says nothing about the webhook, so the alert stays as it is.
             return;
         }
         Optional<String> problem = subscription.flatMap(Subscription::problem);
@@ -106,8 +113,9 @@ public final class WebhookSettingsCheck {
             return;
         }
         Subscription found = subscription.orElseThrow();
-        // A webhook that seems missing may only have another URL, behind a proxy. It counts as dead only if events were
-        // lost and no webhook has arrived lately.
+        // own() has the registered webhooks whose URLs lead to this account's endpoints. If all of them are disabled,
+        // the webhook is dead. If there is none, it may only have another URL, behind a proxy. It then counts as dead
+        // only if events were lost and no webhook has arrived lately.
         boolean isDead = found.sendsNothing()
                 && (!found.own().isEmpty() || (hasLostEvents && !lastWebhooks.containsKey(account)));
         boolean isCritical = isDead && marks.hasLiveWebhook(account);

@@ -12,7 +12,9 @@ import tallygate.gateway.saga.StepStatus;
 import tallygate.gateway.saga.store.Transition;
 
 /**
- * What {@link SagaPlanner} has decided for one saga: a transition to commit, and the participant calls after it.
+ * What {@link SagaPlanner} has decided for one saga: a transition to commit, and the participant calls after it. A
+ * <em>send</em> is a call that runs or compensates a step, unlike one that asks for the status of an earlier request.
+ * The transition records each send as {@code SENT} in the request's {@link SagaLogEntry} before the call is made.
  *
  * @param after the saga as it is once the transition is committed
  * @param calls must not be sent before the commit
@@ -27,7 +29,14 @@ public record Plan(Transition transition, SagaSnapshot after, List<PlannedCall> 
                 && transition.leaseAction() instanceof Transition.LeaseAction.Keep;
     }
 
-    /** Settles an unknown commit: true if the plan has sends and the stored saga has each as open, so it committed. */
+    /**
+     * Settles a commit whose outcome is unknown. True means that it has committed: the plan has sends, and the stored
+     * saga has the planned status and each send as <em>open</em>, that is, still {@code SENT} with the planned
+     * counters.
+     *
+     * <p>{@code seq} is the step's position in the definition, and {@code sequence} the send's position among all sends
+     * of the saga. Example: if step 1 is sent once and then step 2 twice, the last send has seq 2 and sequence 3.
+     */
     public boolean hasSendsIn(SagaSnapshot stored) {
         List<SagaLogEntry> sends = sends();
         return !sends.isEmpty()
@@ -41,8 +50,9 @@ public record Plan(Transition transition, SagaSnapshot after, List<PlannedCall> 
     }
 
     /**
-     * The same transition without its calls, which are planned again after the delay. No send is recorded, so the wait
-     * uses no attempt and leaves nothing to compensate.
+     * Returns the same transition without its calls, for when this node has no room for more calls to a participant. It
+     * releases the saga's lease, and the calls are planned again after the delay. No send is recorded, so the wait uses
+     * no attempt and leaves nothing to compensate. Other changes, such as replies that have arrived, are still written.
      *
      * @param planned the saga from which this plan was made, with the replies that are not written yet
      */
@@ -52,6 +62,7 @@ public record Plan(Transition transition, SagaSnapshot after, List<PlannedCall> 
         Map<String, SagaLogEntry> entries = new HashMap<>(after.entries());
         for (Transition.Write write : transition.writes()) {
             String request = write.after().requestId();
+            // A request that was to be sent keeps the entry that it had before this plan, or none (null) if it is new.
             SagaLogEntry kept =
                     sends.contains(write.after()) ? planned.entries().get(request) : write.after();
             entries.compute(request, (_, _) -> kept);
