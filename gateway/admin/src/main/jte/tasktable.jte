@@ -18,7 +18,7 @@
 <td class="right money">${PaymentWording.amount(context, task)}@if(task.test())<small>${context.text("ledger.test")}</small>@endif</td>
 <td class="all"><bdi>${context.truncate(task.endpoint(), 64)}</bdi>@if(!task.route().equals(context.onlyRoute()))<small>→ <bdi>${context.truncate(task.route(), 64)}</bdi></small>@endif</td>
 <td class="right">${task.attempts()}</td>
-<td class="nowrap when"><time datetime="${task.nextAt().toString()}" title="${context.time(task.nextAt())}">${context.next(task)}</time></td>
+<td class="nowrap when">@if(task.holdReason().isPresent())${context.next(task)}@else<time datetime="${task.nextAt().toString()}" title="${context.time(task.nextAt())}">${context.next(task)}</time>@endif</td>
 <td class="all event"><a href="/tasks/${task.id()}"><bdi>${task.eventType().isEmpty() ? task.id() : context.truncate(task.eventType(), 60)}</bdi></a><small><code title="${context.truncate(task.eventId(), 300)}">${context.shortened(task.eventId())}</code></small></td>
 </tr>
 @endfor

@@ -79,6 +79,11 @@ public interface BoundProvider {
         return Optional.empty();
     }
 
+    /** The same for callbacks that this gateway is to accept, so it leaves out the keys that are not valid at that time. */
+    default Optional<CallbackMaker> makerAt(Instant time) {
+        return maker();
+    }
+
     /** Whether the endpoint has a secret with which {@link #asSample} can mark a test callback. */
     default boolean canMarkSamples() {
         return false;

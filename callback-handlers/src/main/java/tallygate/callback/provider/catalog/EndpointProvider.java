@@ -202,6 +202,11 @@ final class EndpointProvider implements BoundProvider {
     }
 
     @Override
+    public Optional<CallbackMaker> makerAt(Instant time) {
+        return withKeysValidAt(time).flatMap(BoundProvider::maker).or(provider::maker);
+    }
+
+    @Override
     public Resigner resigner() {
         return provider.resigner();
     }

@@ -137,7 +137,7 @@ public final class EndpointService {
             return new Tried.NoEndpoint();
         }
         BoundProvider provider = active.get().endpoint().bound();
-        Optional<CallbackMaker> maker = provider.maker();
+        Optional<CallbackMaker> maker = provider.makerAt(runtime.clock().instant());
         if (maker.isEmpty()) {
             return new Tried.CannotSign();
         }

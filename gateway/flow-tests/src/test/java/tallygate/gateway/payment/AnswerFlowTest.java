@@ -337,6 +337,7 @@ class AnswerFlowTest {
         console.signIn();
         assertThat(Console.text(console.get("/alerts").body())).contains("Deliveries held for a revoked key: 1");
         assertThat(gateway.command("status").out()).contains("revoked key");
+        assertThat(Console.text(console.get("/tasks?status=held").body())).doesNotContainPattern("in \\d+ d");
 
         String carrier = gateway.column("SELECT id FROM async_task WHERE effect_key = 'shop:paid:pi_A'")
                 .getFirst();
@@ -484,6 +485,11 @@ class AnswerFlowTest {
         shop.refund("A", "re_1", 700);
         gateway.advance(ofSeconds(10));
         press(page("booked-by-hand"), "Same money");
+        // Another account has used the same reference.
+        gateway.execute("""
+            INSERT INTO hand_booking (reference, kind, account, task_id, order_id, amount_minor, currency, is_in_shop, state, booked_at)
+            VALUES ('re_1', 'refunded', 'another', 0, 'Z', 100, 'EUR', TRUE, 'CONFIRMED', UTC_TIMESTAMP(3))
+            """);
 
         var refused = gateway.command(
                 "deliveries", "resend", shop.task("refund_re_1"), "--shop-lacks-it", "--reason", "lacks it");
@@ -796,6 +802,21 @@ class AnswerFlowTest {
         gateway.advance(ofMinutes(4));
         assertThat(received()).isEqualTo(Map.of("A", 3800L));
         assertThat(open()).isEmpty();
+    }
+
+    @Test
+    void aVoidedPaymentIsNotOfferedForAMoveWhileTheShopIsSaidToHaveIt() throws Exception {
+        start("");
+        shop.intent("A", 4500);
+        gateway.advance(ofSeconds(10));
+        assertThat(order("A")).contains("assign-order");
+        gateway.command("ledger", "void", shop.task("intent_A"), "--reason", "a mistake");
+        gateway.advance(ofSeconds(10));
+        reconcile("A 45.00");
+
+        press(page("callback-missing"), "The shop has this payment");
+
+        assertThat(order("A")).doesNotContain("assign-order");
     }
 
     @Test

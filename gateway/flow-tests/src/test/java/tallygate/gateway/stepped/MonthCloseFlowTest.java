@@ -649,7 +649,8 @@ class MonthCloseFlowTest {
         pay("B", 2000, "eur", 1);
         upload("activity", ACTIVITY + charge("A", 46, "46.00,eur", 0) + charge("B", 20, "20.00,eur", 1));
         gateway.advance(Duration.ofMinutes(2));
-        assertThat(gateway.get("/api/v1/alerts").body()).contains("not-reconciled");
+        assertThat(gateway.get("/api/v1/alerts").body())
+                .contains("not-reconciled", "The payments of " + day(0) + " are not reconciled");
 
         JsonNode difference = open().getFirst();
         json(gateway.post(

@@ -72,6 +72,27 @@ class SampleFlowTest {
         }
     }
 
+    @Test
+    void samplesAreNotSignedWithARevokedKey(@TempDir Path folder) throws Exception {
+        try (var gateway = new SteppedGateway(folder, """
+            endpoints:
+              - { name: shop, provider: stripe, secrets: [whsec_bGVha2Vk, SECRET], route: orders,
+                  revoke-from: { "secrets[0]": "2020-01-01T00:00:00Z" } }
+            routes: { orders: { handler: { kind: http, url: "RECEIVER/orders" } } }
+            """)) {
+            String send = "--send=http://127.0.0.1:" + gateway.node().gateway().callbackPort() + "/callbacks/shop";
+
+            assertThat(gateway.command("sign", "--endpoint=shop", "--at=" + gateway.now(), send)
+                            .exit())
+                    .isZero();
+            assertThat(gateway.command("sign", "--endpoint=shop", "--lifecycle", "--at=" + gateway.now(), send)
+                            .exit())
+                    .isZero();
+            assertThat(gateway.post("/api/v1/endpoints/shop/test", "{}").json().path("tasks"))
+                    .hasSize(1);
+        }
+    }
+
     /** Paystack's event id is made of a number, so only the order can have the prefix of a test. */
     @ParameterizedTest
     @ValueSource(strings = {"", "order-field: /data/id,"})

@@ -69,6 +69,24 @@ class StatusFlowTest {
     }
 
     @Test
+    void anOpenProblemCountsTheOrdersThatStillWait() throws Exception {
+        gateway.receiver().respond("/orders", 502);
+        gateway.stripe("shop", gateway.payment("A", 4500));
+        gateway.stripe("shop", gateway.payment("B", 1000));
+        pass(3);
+        assertThat(gateway.command("status").out()).contains("(2 orders");
+
+        String task =
+                gateway.column("SELECT id FROM async_task WHERE biz_id = 'B'").getFirst();
+        assertThat(gateway.command("deliveries", "resolve", task, "--reason", "booked by hand")
+                        .exit())
+                .isZero();
+        pass(2);
+
+        assertThat(gateway.command("status").out()).contains("(1 order", "45.00");
+    }
+
+    @Test
     void noNodeIsSilentBecauseTheDatabasesClockHasJumpedAhead() throws Exception {
         pass(2);
         gateway.execute(

@@ -38,9 +38,9 @@ final class CoverageJob {
     NextRun run() {
         // Queries about open orders do not change an account's allowance.
         for (Coverage coverage : accounts.coverage(store, List.of())) {
-            if (accounts.account(coverage.account())
-                    .filter(account -> isOverdue(account, coverage))
-                    .isEmpty()) {
+            Optional<LocalDate> overdue =
+                    accounts.account(coverage.account()).flatMap(account -> firstOverdueDay(account, coverage));
+            if (overdue.isEmpty()) {
                 runtime.alerts().resolve(AlertKind.NOT_RECONCILED, coverage.account());
                 continue;
             }
@@ -49,27 +49,23 @@ final class CoverageJob {
                             AlertKind.NOT_RECONCILED,
                             coverage.account(),
                             Alert.Severity.WARNING,
-                            "Payments have not been reconciled for "
+                            "The payments of " + overdue.get() + " are not reconciled after "
                                     + coverage.allowance().toDays() + " days"
                                     + (coverage.detection() == Coverage.Detection.NONE
                                             ? ", and nothing else would find a lost webhook."
                                             : "."),
-                            Map.of(
-                                    "last complete day",
-                                    coverage.lastCompleteDay()
-                                            .map(LocalDate::toString)
-                                            .orElse("none"))));
+                            Map.of("day", overdue.get().toString())));
         }
         return NextRun.after(INTERVAL);
     }
 
-    /** Whether a day that is not complete has a payment. A later day that is complete says nothing about it. */
-    private boolean isOverdue(Account account, Coverage coverage) {
+    /** The first day that has a payment and is not complete. A later day that is complete says nothing about it. */
+    private Optional<LocalDate> firstOverdueDay(Account account, Coverage coverage) {
         Instant due = runtime.clock().instant().minus(coverage.allowance());
         Instant from = due.minus(LOOK_BACK);
         Optional<Instant> entry = store.firstEntry(account.source(), from, due);
         if (entry.isEmpty()) {
-            return false;
+            return Optional.empty();
         }
         Map<LocalDate, Boolean> isComplete =
                 store.certificates(account.source(), new Period(account.dayOf(from), account.dayOf(due))).stream()
@@ -78,13 +74,13 @@ final class CoverageJob {
         while (entry.isPresent()) {
             LocalDate day = account.dayOf(entry.get());
             if (!isComplete.getOrDefault(day, false)) {
-                return true;
+                return Optional.of(day);
             }
             while (isComplete.getOrDefault(day, false)) {
                 day = day.plusDays(1);
             }
             entry = store.firstEntry(account.source(), account.day(day).from(), due);
         }
-        return false;
+        return Optional.empty();
     }
 }

@@ -25,12 +25,14 @@ final class SampleOutcome {
         ApiAccess api = ApiAccess.of(config);
         String path = AdminApiMixin.path("/api/v1/order", Map.of("orderId", Optional.of(order)));
         String headline = "";
+        boolean isBooked = false;
         try {
             for (int look = 0; look < LOOKS_MAX; look++) {
                 Thread.sleep(PAUSE);
                 JsonNode found = AdminApiMixin.body(api.get(path));
                 String before = headline;
                 headline = OrderHeadline.of(found);
+                isBooked = !found.path("state").asText().equals("none");
                 List<String> deliveries = found.path("deliveries").findValuesAsText("delivery");
                 // It must hold twice, since a later webhook of the sample may not be booked yet.
                 if (headline.equals(before) && !deliveries.isEmpty() && !deliveries.contains("pending")) {
@@ -40,6 +42,7 @@ final class SampleOutcome {
         } catch (ApiAccess.Unreachable _) {
             return Optional.empty();
         }
-        return Optional.of(DisplayText.text(message("sign.outcome", order, headline)));
+        return Optional.of(DisplayText.text(
+                isBooked ? message("sign.outcome", order, headline) : message("sign.not-booked", order)));
     }
 }

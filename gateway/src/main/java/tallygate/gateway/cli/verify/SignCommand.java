@@ -114,12 +114,12 @@ public final class SignCommand extends BaseCommand implements Callable<Integer> 
         if (provider.isEmpty()) {
             return fail(Exit.CONFIG, "endpoint " + endpoint + ": " + verifier.whyBroken(endpoint));
         }
+        Instant when = at.orElseGet(Instant::now);
         CallbackMaker maker =
-                provider.get().maker().orElseThrow(() -> usageError(message("sign.no-private-key", endpoint)));
+                provider.get().makerAt(when).orElseThrow(() -> usageError(message("sign.no-private-key", endpoint)));
         String url = url();
         EndpointConfig settings = verifier.settings(endpoint);
         SampleEvent event = sample(settings.provider().equals("stripe"));
-        Instant when = at.orElseGet(Instant::now);
         if (!provider.get().canMarkSamples()) {
             event = asTrial(event);
             requireTrial(provider.get(), maker.genuine(event, url, when));
@@ -208,7 +208,7 @@ public final class SignCommand extends BaseCommand implements Callable<Integer> 
                 SampleEvent sample =
                         step == SampleLifecycle.Step.CHECKOUT ? withFields(provider, event, url, when) : event;
                 RawRequest request =
-                        provider.asSample(provider.maker().orElseThrow().genuine(sample, url, when));
+                        provider.asSample(provider.makerAt(when).orElseThrow().genuine(sample, url, when));
                 webhooks.add(Map.entry(eventType(provider, request, payment, samples.currency(payment)), request));
             }
         }

@@ -30,6 +30,7 @@ public final class IncidentsApi {
     /**
      * An incident as it was at its worst.
      *
+     * @param title has the present figures while the incident is open
      * @param until when its last alert closed; absent while one is open
      * @param endedAt when its quiet time was over
      * @param count orders, or webhooks for {@code not-recorded}
@@ -72,9 +73,7 @@ public final class IncidentsApi {
                         "/api/v1/incidents",
                         Permission.READ,
                         "incidents.list",
-                        call -> AdminResponse.list(latest(call.limit()).stream()
-                                .map(IncidentsApi::view)
-                                .toList()))
+                        call -> AdminResponse.list(views(call.limit())))
                 .query(Parameter.LIMIT)
                 .lists(IncidentView.class));
     }
@@ -100,8 +99,17 @@ public final class IncidentsApi {
                 .toList();
     }
 
-    private static IncidentView view(Recorded recorded) {
+    private List<IncidentView> views(int limit) {
+        List<Incident> active = active();
+        return latest(limit).stream().map(recorded -> view(recorded, active)).toList();
+    }
+
+    private static IncidentView view(Recorded recorded, List<Incident> active) {
         Incident worst = recorded.incident().worst();
+        Incident present = active.stream()
+                .filter(open -> recorded.until().isEmpty() && open.key().equals(worst.key()))
+                .findFirst()
+                .orElse(worst);
         Map<String, Instant> sentAt = new TreeMap<>(recorded.incident().sentAt());
         sentAt.replaceAll((_, at) -> seconds(at));
         return new IncidentView(
@@ -109,7 +117,7 @@ public final class IncidentsApi {
                 worst.key().scope(),
                 worst.key().topic(),
                 worst.severity().name().toLowerCase(Locale.ROOT),
-                new IncidentWording(Language.ENGLISH).title(worst),
+                new IncidentWording(Language.ENGLISH).title(present),
                 worst.cause(),
                 worst.error().map(Sentence::english).orElse(""),
                 worst.since(),

@@ -84,7 +84,7 @@ final class HandQuestions {
      */
     private static final String IS_DELIVERED_ADJUSTMENT = """
         SELECT 1 FROM hand_booking h STRAIGHT_JOIN hand_question q ON q.booking_id = CAST(h.task_id AS BINARY)
-         WHERE h.order_id = (SELECT order_id FROM hand_booking WHERE reference = ? AND kind = ? AND task_id = 0 AND state = 'CONFIRMED' LIMIT 1)
+         WHERE h.order_id = (SELECT order_id FROM hand_booking WHERE reference = ? AND kind = ? AND account = ? AND task_id = 0 AND state = 'CONFIRMED')
            AND h.task_id <> 0 AND NOT h.is_in_shop AND q.movement_effect = ? AND q.answer IN ('SAME', 'SAME_UNDELIVERED')
         """;
 
@@ -114,10 +114,19 @@ final class HandQuestions {
     }
 
     /** Whether the provider's movement has replaced an adjustment that was sent to the receivers. */
-    boolean wasCalledDeliveredAdjustment(EffectKey movement) throws SQLException {
-        return session.prepare(IS_DELIVERED_ADJUSTMENT, IdColumns.column(movement.reference()), movement.kindCode())
-                .addBytes(movement.toString())
-                .exists();
+    boolean wasCalledDeliveredAdjustment(List<String> accounts, EffectKey movement) throws SQLException {
+        for (String account : accounts) {
+            if (session.prepare(
+                            IS_DELIVERED_ADJUSTMENT,
+                            IdColumns.column(movement.reference()),
+                            movement.kindCode(),
+                            IdColumns.column(account))
+                    .addBytes(movement.toString())
+                    .exists()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** All about these bookings, and those that are open for these tasks. */

@@ -61,7 +61,8 @@ public record DeliveryView(
     }
 
     boolean isVoided() {
-        return target.filter(Correction.Target::canUndoVoid).isPresent();
+        return target.filter(one -> one.canUndoVoid() || one.isVoidedButInShop())
+                .isPresent();
     }
 
     /** Its void cannot be undone, because someone has said that the shop has its money. */

@@ -127,6 +127,9 @@ public record PageContext(
 
     /** What becomes of a task next, and when. */
     public String next(TaskView task) {
+        if (task.holdReason().isPresent()) {
+            return text("format.needs-action");
+        }
         return switch (task.status()) {
             case "pending" -> task.nextAt().isAfter(now) ? ago(task.nextAt()) : text("format.due-now");
             case "processing" -> text("format.lease-expires", ago(task.nextAt()));
