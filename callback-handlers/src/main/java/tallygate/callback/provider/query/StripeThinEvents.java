@@ -13,7 +13,6 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.Sentence;
 import tallygate.callback.provider.QueryTools;
-import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.StateQuery.Found;
 import tallygate.callback.provider.StateQuery.PaymentStatus;
 import tallygate.callback.provider.Webhooks;
