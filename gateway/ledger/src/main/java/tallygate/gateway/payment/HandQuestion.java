@@ -33,6 +33,9 @@ public record HandQuestion(
         Outcome outcome,
         Answer answer) {
 
+    /** A reference is unique only within its account. */
+    public record Id(String account, String reference) {}
+
     /** @param amount signed; empty if the provider has named none */
     public record Side(EffectKey effect, String order, Optional<Money> amount, Instant time) {
         public static Side of(Movement movement) {
@@ -111,6 +114,10 @@ public record HandQuestion(
                 + HashAlgorithm.SHA256
                         .hex(String.join("\n", shown).getBytes(StandardCharsets.UTF_8))
                         .substring(0, 12);
+    }
+
+    public Id id() {
+        return new Id(account, reference);
     }
 
     public boolean isAbout(HandBooking other) {

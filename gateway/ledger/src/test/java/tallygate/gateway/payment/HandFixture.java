@@ -29,7 +29,7 @@ public final class HandFixture {
     public final Map<String, HandBooking> bookings = new TreeMap<>();
     private final Map<String, HandQuestion> questions = new LinkedHashMap<>();
     private final Map<String, String> open = new LinkedHashMap<>();
-    private final Set<String> resolved = new HashSet<>();
+    private final Set<HandQuestion.Id> resolved = new HashSet<>();
     private final BookingFixture fixture;
     private String refusal = "";
 
@@ -132,7 +132,7 @@ public final class HandFixture {
                         && question.task() == row.inserted.id().value())
                 .findFirst()
                 .orElseThrow()
-                .reference());
+                .id());
         row.trigger = PaymentTask.Trigger.RECHECK;
     }
 

@@ -23,12 +23,15 @@ import tallygate.gateway.payment.PaymentTask;
  */
 public final class HandAnswers {
     /**
-     * @param resolved the references of those whose discrepancy an operator has resolved
+     * @param resolved those whose discrepancy an operator has resolved
      * @param inherited the discrepancies for which version 0.5.0 holds tasks. It stored no pair
      * @param closed the resolved discrepancies of the same orders, which are all that it kept of an answer
      */
     public record Stored(
-            List<HandQuestion> questions, Set<String> resolved, List<Inherited> inherited, List<Inherited> closed) {
+            List<HandQuestion> questions,
+            Set<HandQuestion.Id> resolved,
+            List<Inherited> inherited,
+            List<Inherited> closed) {
         public static final Stored NONE = new Stored(List.of(), Set.of(), List.of(), List.of());
     }
 
@@ -37,19 +40,23 @@ public final class HandAnswers {
      *
      * @param reference the effect that waits. The order and amount are the hand booking's
      */
-    public record Inherited(String account, String reference, long task, String order, long minor) {}
+    public record Inherited(String account, String reference, long task, String order, long minor) {
+        public HandQuestion.Id id() {
+            return new HandQuestion.Id(account, reference);
+        }
+    }
 
     private static final Sentence OUTDATED = Sentence.of("outcome.note.question-gone");
 
-    private final Map<String, HandQuestion> questions = new LinkedHashMap<>();
-    private final Set<String> current = new HashSet<>();
+    private final Map<HandQuestion.Id, HandQuestion> questions = new LinkedHashMap<>();
+    private final Set<HandQuestion.Id> current = new HashSet<>();
     private final Stored stored;
     private final HandActions actions;
 
     HandAnswers(Stored stored, HandActions actions) {
         this.stored = stored;
         this.actions = actions;
-        stored.questions().forEach(question -> questions.put(question.reference(), question));
+        stored.questions().forEach(question -> questions.put(question.id(), question));
     }
 
     /** Stores the answer to the pair's open question, if there is one. */
@@ -79,7 +86,7 @@ public final class HandAnswers {
         if (waiting.stream().anyMatch(PaymentTask::isRejected)) {
             return Optional.of(Answer.SAME_UNDELIVERED);
         }
-        return stored.resolved().contains(question.reference())
+        return stored.resolved().contains(question.id())
                 ? Optional.of(question.isInherited() ? Answer.SAME_UNDELIVERED : Answer.SAME)
                 : Optional.empty();
     }
@@ -88,7 +95,7 @@ public final class HandAnswers {
     private void adopt(HandPair pair, PaymentTask task) {
         for (Inherited old : stored.inherited()) {
             if (old.task() == task.id().value()
-                    && !questions.containsKey(old.reference())
+                    && !questions.containsKey(old.id())
                     && open(pair).isEmpty()
                     && old.order().equals(pair.booking().order())
                     && old.minor() == pair.booking().amount().minor()) {
@@ -153,8 +160,8 @@ public final class HandAnswers {
     void ask(HandPair pair, long task, Outcome outcome) {
         HandQuestion question =
                 open(pair).filter(HandQuestion::isInherited).orElse(HandQuestion.of(pair, task, outcome));
-        current.add(question.reference());
-        if (!question.equals(questions.get(question.reference()))) {
+        current.add(question.id());
+        if (!question.equals(questions.get(question.id()))) {
             save(question);
             actions.findings.add(HandFindings.of(question));
         }
@@ -165,10 +172,10 @@ public final class HandAnswers {
         questions.values().stream()
                 .filter(question -> question.answer() == Answer.NONE
                         && tasks.contains(question.task())
-                        && !current.contains(question.reference()))
+                        && !current.contains(question.id()))
                 .forEach(question -> close(question, OUTDATED));
         stored.inherited().stream()
-                .filter(old -> !current.contains(old.reference()))
+                .filter(old -> !current.contains(old.id()))
                 .forEach(
                         old -> actions.closings.add(new HandActions.Closing(old.account(), old.reference(), OUTDATED)));
     }
@@ -181,7 +188,7 @@ public final class HandAnswers {
     }
 
     private void save(HandQuestion question) {
-        questions.put(question.reference(), question);
+        questions.put(question.id(), question);
         actions.questions.add(question);
     }
 

@@ -34,13 +34,19 @@ final class HandComparison {
         List<PaymentTask> read(PaymentTaskRows rows) throws SQLException;
     }
 
+    private record BookingKey(String account, String id) {
+        static BookingKey of(HandBooking booking) {
+            return new BookingKey(booking.account(), booking.id());
+        }
+    }
+
     private final JdbcSession session;
     private final BookingTransaction.Tools tools;
     private final boolean mayHaveHistory;
     private final HandBookings table;
     private final Map<TaskId, PaymentTask> tasks = new TreeMap<>();
     private final Set<HandBooking> bookings = new LinkedHashSet<>();
-    private final Set<String> seen = new HashSet<>();
+    private final Set<BookingKey> seen = new HashSet<>();
 
     private final Set<TaskId> toCompareAgain = new HashSet<>();
 
@@ -62,7 +68,7 @@ final class HandComparison {
         plain.planned().forEach(payment -> payment.tasks().forEach(task -> tasks.put(task.id(), task)));
         HandActions actions = decide(readConnected());
         table.write(actions, tools.discrepancies(), TaskStates.LEDGER, Sentence.of("outcome.note.receiver-has-it"));
-        actions.bookings().forEach(booking -> seen.add(booking.id()));
+        actions.bookings().forEach(booking -> seen.add(BookingKey.of(booking)));
         BookingTransaction answered = new BookingTransaction(session, tools).including(bookings, actions.adjustments());
         List<PaymentTask> changed = new ArrayList<>(answered.taskRows().lock(tasks.keySet()));
         changed.addAll(given.read(answered.taskRows()));
@@ -150,7 +156,7 @@ final class HandComparison {
                 table.near(payments.stream().map(PlannedPayment::after).toList()));
         // An answer can give a payment the order of a booking that it is compared with.
         near.addAll(table.onOrdersOf(bookings));
-        near.forEach(booking -> seen.add(booking.id()));
+        near.forEach(booking -> seen.add(BookingKey.of(booking)));
         return near;
     }
 
@@ -162,9 +168,9 @@ final class HandComparison {
      */
     void finish(BookingTransaction written) throws SQLException {
         TaskUpdates.bookShortly(session, toCompareAgain);
-        Set<String> compared = Set.copyOf(seen);
+        Set<BookingKey> compared = Set.copyOf(seen);
         List<HandBooking> fresh = near(written.planned()).stream()
-                .filter(booking -> !compared.contains(booking.id()))
+                .filter(booking -> !compared.contains(BookingKey.of(booking)))
                 .toList();
         if (!fresh.isEmpty() && written.planned().stream().anyMatch(payment -> payment.needsComparison(fresh))) {
             throw new StoreException(StoreException.Kind.TRANSIENT, "a payment may have been booked by hand");

@@ -132,11 +132,11 @@ final class HandQuestions {
     /** All about these bookings, and those that are open for these tasks. */
     HandAnswers.Stored read(Collection<HandBooking> bookings, Collection<PaymentTask> tasks) throws SQLException {
         List<HandQuestion> questions = new ArrayList<>();
-        Set<String> resolved = new HashSet<>();
+        Set<HandQuestion.Id> resolved = new HashSet<>();
         Row.Handler collect = row -> {
             questions.add(question(row));
             if (row.getBoolean("is_resolved")) {
-                resolved.add(questions.getLast().reference());
+                resolved.add(questions.getLast().id());
             }
         };
         Batches.forEach(
@@ -154,7 +154,7 @@ final class HandQuestions {
                         inherited.add(new HandAnswers.Inherited(
                                 account, effect, task.id().value(), row.text("biz_id"), row.getLong("ours_minor")));
                         if (row.getBoolean("is_resolved")) {
-                            resolved.add(effect);
+                            resolved.add(inherited.getLast().id());
                         }
                     });
         }

@@ -150,6 +150,45 @@ class HandPlannerTest {
     }
 
     @Test
+    void anAnswerAtOneAccountIsNotTheAnswerAtAnother() {
+        var script = new BookingScript(true);
+        Stream.of("event pay paid:p 100 A", "settle", "accept a refunded:x 7 A", "event r refunded:1 7")
+                .forEach(script::run);
+        PaymentTask waiting = script.fixture.row("r").read();
+        var refund = new Movement(
+                EffectKey.parse("refunded:1"),
+                Optional.of(new Money(7, "EUR")),
+                "A",
+                Instant.EPOCH,
+                false,
+                Optional.empty(),
+                "",
+                new Movement.Links(Set.of(), Set.of(), Set.of(), false));
+        List<HandPair> pairs = Stream.of("eu", "us")
+                .map(account -> new HandPair(
+                        refund,
+                        new HandBooking(
+                                account,
+                                EffectKey.parse("refunded:x"),
+                                0,
+                                "A",
+                                new Money(7, "EUR"),
+                                Instant.EPOCH,
+                                true,
+                                HandBooking.State.OPEN,
+                                Instant.EPOCH)))
+                .toList();
+        List<HandQuestion> questions = pairs.stream()
+                .map(pair -> HandQuestion.of(pair, waiting.id().value(), HandQuestion.Outcome.REPLACE))
+                .toList();
+        var stored =
+                new HandAnswers.Stored(questions, Set.of(questions.getFirst().id()), List.of(), List.of());
+        var answers = new HandAnswers(stored, new HandActions());
+
+        assertThat(pairs).map(pair -> answers.isSame(pair, List.of(waiting))).containsExactly(true, false);
+    }
+
+    @Test
     void ofOldEqualRenewalsOnlyTheNearestIsAskedAbout() {
         List<Movement> renewals = Stream.of(60, 30, 90)
                 .map(days -> new Movement(
