@@ -2,6 +2,7 @@ package tallygate.callback.participant.sample;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import tallygate.callback.participant.Guard;
 import tallygate.callback.participant.Guarded;
 import tallygate.callback.provider.read.JsonValue;
@@ -25,24 +26,42 @@ final class GuardedWork {
     }
 
     SampleResponse run(Connection connection, String request, JsonValue call) throws SQLException {
+        return once(connection, request, () -> business.run(connection, call.scalarAt("/bizId"), input(call)));
+    }
+
+    /** Simulates a rejection. A step that was done before still gets its first response. */
+    SampleResponse decline(Connection connection, String request, String reason) throws SQLException {
+        return once(connection, request, () -> {
+            throw new Business.RefusedException(reason);
+        });
+    }
+
+    private interface Step {
+        /** @return the response's body */
+        String run() throws SQLException, Business.RefusedException;
+    }
+
+    private SampleResponse once(Connection connection, String request, Step step) throws SQLException {
         return switch (isGuarded ? guard.forward(connection, request) : new Guarded.Go()) {
-            case Guarded.Go _ -> done(connection, request, call);
+            case Guarded.Go _ -> perform(connection, request, step);
             case Guarded.DoneBefore(String response) -> new SampleResponse(200, response.isEmpty() ? "{}" : response);
             case Guarded.Refused(String reason) -> new SampleResponse(409, "{\"reason\":\"" + reason + "\"}");
             case Guarded.Empty _, Guarded.Begun _ -> throw new SQLException("a forward is neither empty nor begun");
         };
     }
 
-    private SampleResponse done(Connection connection, String request, JsonValue call) throws SQLException {
+    private SampleResponse perform(Connection connection, String request, Step step) throws SQLException {
+        // A full rollback would release the guard's lock, and a duplicate could do the step before it is refused.
+        Savepoint locked = connection.setSavepoint();
         try {
-            String response = business.run(connection, call.scalarAt("/bizId"), input(call));
+            String response = step.run();
             if (isGuarded) {
                 guard.remember(connection, request, response);
             }
             connection.commit();
             return new SampleResponse(200, response);
         } catch (Business.RefusedException e) {
-            connection.rollback();
+            connection.rollback(locked);
             guard.refuse(connection, request, String.valueOf(e.getMessage()));
             connection.commit();
             return new SampleResponse(409, "{\"reason\":\"" + e.getMessage() + "\"}");

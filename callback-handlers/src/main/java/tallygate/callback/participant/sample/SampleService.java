@@ -86,7 +86,7 @@ final class SampleService implements AutoCloseable {
             SampleResponse result = switch (mode) {
                 case OK -> work(exchange, body, isForward);
                 case FAIL -> new SampleResponse(500, "{}");
-                case REFUSE -> refuse(exchange, body, isForward);
+                case REFUSE -> refuse(exchange, isForward);
                 case HANG -> {
                     closed.await();
                     yield new SampleResponse(500, "{}");
@@ -127,14 +127,12 @@ final class SampleService implements AutoCloseable {
         }
     }
 
-    private SampleResponse refuse(HttpExchange exchange, byte[] body, boolean isForward) {
+    private SampleResponse refuse(HttpExchange exchange, boolean isForward) {
         if (!isForward) {
             return new SampleResponse(409, "{\"reason\":\"declined (simulated)\"}");
         }
         try (Connection connection = connect()) {
-            guard.refuse(connection, header(exchange, "Idempotency-Key"), "declined (simulated)");
-            connection.commit();
-            return new SampleResponse(409, "{\"reason\":\"declined (simulated)\",\"bytes\":" + body.length + "}");
+            return work.decline(connection, header(exchange, "Idempotency-Key"), "declined (simulated)");
         } catch (SQLException e) {
             return new SampleResponse(503, "{}");
         }
