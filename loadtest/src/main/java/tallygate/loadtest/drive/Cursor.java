@@ -13,7 +13,6 @@ public final class Cursor {
 
     /** Returns the next message, or a negative number if none is left. */
     int take() {
-
         int message = next.getAndIncrement();
         if (message < size) {
             return message;

@@ -39,10 +39,7 @@ public final class Driver {
         record Open(double perSecond, long seed) implements Model {}
     }
 
-    /**
-     * The requests to send.
-     *
-     */
+    /** The requests to send. */
     public record Messages(int size, IntFunction<ByteBuffer> request) {}
 
     private final Aim aim;

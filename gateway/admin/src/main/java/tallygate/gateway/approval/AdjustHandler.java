@@ -66,7 +66,7 @@ final class AdjustHandler extends ActionHandler<Adjust> {
             "SELECT effect_key FROM ledger_entry FORCE INDEX (k_order) WHERE order_id = ? AND account <> ? AND"
                     + " delta_minor > 0";
 
-    /** The order's balance in one currency, if it has ever received money in it. "Held" does not mean a held task. */
+    /** The order's balance in one currency, if it has ever received money in any. "Held" does not mean a held task. */
     private static final String HELD_BY_ORDER = """
         SELECT SUM(IF(currency = ?, delta_minor, 0)) AS net FROM ledger_entry FORCE INDEX (k_order)
          WHERE order_id = ? HAVING MAX(delta_minor) > 0
