@@ -29,7 +29,7 @@ public sealed interface Origin {
     Origin NOWHERE = new Default();
 
     /** The line in the file; 0 if the value does not come from the file. */
-    default int line() {
-        return this instanceof Line line ? line.number() : 0;
+    static int lineOf(Origin origin) {
+        return origin instanceof Line line ? line.number() : 0;
     }
 }

@@ -10,7 +10,7 @@ package tallygate.config.source;
 public record Problem(String path, Origin origin, String text) {
     /** The line in the file, 0 when the value does not come from the file. */
     public int line() {
-        return origin.line();
+        return Origin.lineOf(origin);
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tallygate.callback.provider.read.Moments;
 import tallygate.config.source.Node;
+import tallygate.config.source.Origin;
 import tallygate.config.source.Problem;
 import tallygate.config.source.Problems;
 import tallygate.config.source.YamlReader;
@@ -46,7 +47,7 @@ final class Section {
         if (root instanceof Node.Mapping mapping) {
             return new Section("", mapping, errors);
         }
-        throw new RecipeException(root.origin().line(), "a definition is a mapping of keys to values");
+        throw new RecipeException(Origin.lineOf(root.origin()), "a definition is a mapping of keys to values");
     }
 
     /** YAML's null is the empty text. */
@@ -61,7 +62,7 @@ final class Section {
 
     void addError(String key, String message) {
         Node node = node(key);
-        errors.add((node == null ? block : node).origin().line(), path(key), message);
+        errors.add(Origin.lineOf((node == null ? block : node).origin()), path(key), message);
     }
 
     private String path(String key) {
