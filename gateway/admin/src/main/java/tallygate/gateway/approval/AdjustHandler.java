@@ -66,10 +66,10 @@ final class AdjustHandler extends ActionHandler<Adjust> {
             "SELECT effect_key FROM ledger_entry FORCE INDEX (k_order) WHERE order_id = ? AND account <> ? AND"
                     + " delta_minor > 0";
 
-    /** The order's balance in one currency, if it has ever received money in any. "Held" does not mean a held task. */
+    /** The order's balance in each currency. "Held" does not mean a held task. */
     private static final String HELD_BY_ORDER = """
-        SELECT SUM(IF(currency = ?, delta_minor, 0)) AS net FROM ledger_entry FORCE INDEX (k_order)
-         WHERE order_id = ? HAVING MAX(delta_minor) > 0
+        SELECT currency, SUM(delta_minor) AS net, MAX(delta_minor) AS largest
+          FROM ledger_entry FORCE INDEX (k_order) WHERE order_id = ? GROUP BY currency
         """;
 
     /**
@@ -150,21 +150,35 @@ final class AdjustHandler extends ActionHandler<Adjust> {
         if (action.kind() == EffectKind.REFUNDED
                 && plan.actions().questions().isEmpty()
                 && !plan.tasks().getFirst().payment().booking().isRestored()) {
-            long refunding = notEntered(session, action).stream()
-                    .filter(other -> other.kind().equals(action.kind().code())
-                            && other.amount().currency().equals(action.currency()))
-                    .mapToLong(other -> other.amount().minor())
-                    .sum();
-            summary = summary.append(session.prepare(HELD_BY_ORDER, action.currency(), IdColumns.column(action.order()))
-                    .first(row -> new Money(row.getLong("net") - refunding, action.currency()))
-                    .filter(held -> held.minor() < action.amountMinor())
-                    .map(held -> Sentence.of(Adjust.EXCEEDS_PAYMENT, held.text()))
-                    .orElse(Sentence.EMPTY));
+            summary = summary.append(excessWarning(session, action));
         }
         if (plan.isLiveOnTestEndpoint()) {
             summary = summary.append(Sentence.of("effect.adjust-live"));
         }
         return new Proposal(new Approval.Action(NAME, "endpoint", action.endpoint()), encode(action), summary);
+    }
+
+    /** Empty if the order holds enough in the refund's currency, or if it has never received money. */
+    private static Sentence excessWarning(JdbcSession session, Adjust refund) throws SQLException {
+        record Held(Money net, boolean hasReceived) {}
+        List<Held> held = session.prepare(HELD_BY_ORDER, IdColumns.column(refund.order()))
+                .list(row ->
+                        new Held(new Money(row.getLong("net"), row.getString("currency")), row.getLong("largest") > 0));
+        List<Money> left = Stream.concat(
+                        held.stream().map(Held::net),
+                        notEntered(session, refund).stream()
+                                .filter(other ->
+                                        other.kind().equals(refund.kind().code()))
+                                .map(other ->
+                                        other.amount().withMinor(-other.amount().minor())))
+                .toList();
+        long available = left.stream()
+                .filter(money -> money.currency().equals(refund.currency()))
+                .mapToLong(Money::minor)
+                .sum();
+        return held.stream().anyMatch(Held::hasReceived) && available < refund.amountMinor()
+                ? Sentence.of(Adjust.EXCEEDS_PAYMENT, Money.sums(left))
+                : Sentence.EMPTY;
     }
 
     /**

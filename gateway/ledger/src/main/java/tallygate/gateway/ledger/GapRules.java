@@ -221,6 +221,7 @@ public final class GapRules {
 
     /**
      * The latest refund, if more was refunded in a currency than collected. A chargeback may come on top of a refund.
+     * A provider may refund in a currency that the payment lacks, but an operator who does so has probably mistyped.
      */
     private Optional<Fact> excessRefund() {
         Map<String, Long> collected = new HashMap<>();
@@ -241,8 +242,11 @@ public final class GapRules {
                 .filter(position -> position.effect().is(EffectKind.REFUNDED)
                         && position.amount()
                                 .map(Money::currency)
-                                .filter(currency -> refunded.getOrDefault(currency, 0L)
-                                        > collected.getOrDefault(currency, Long.MAX_VALUE))
+                                .filter(currency -> collected.containsKey(currency)
+                                        ? refunded.getOrDefault(currency, 0L) > collected.get(currency)
+                                        : !collected.isEmpty()
+                                                && position.source().isAdjustment()
+                                                && refunded.getOrDefault(currency, 0L) > 0)
                                 .isPresent())
                 .map(Position::source)
                 .findFirst();

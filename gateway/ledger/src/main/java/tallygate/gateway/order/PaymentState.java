@@ -1,5 +1,6 @@
 package tallygate.gateway.order;
 
+import java.util.Collection;
 import java.util.Locale;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.payment.query.Sums;
@@ -15,15 +16,19 @@ public enum PaymentState {
     PAID,
     AUTHORISED;
 
-    /** @param hasMoved whether any entry has an amount */
-    static PaymentState of(Sums sums, boolean hasMoved) {
-        if (sums.disputed() > 0) {
-            return sums.net() > 0 ? PARTLY_CHARGED_BACK : CHARGED_BACK;
+    /**
+     * @param sums one for each currency
+     * @param hasMoved whether any entry has an amount
+     */
+    static PaymentState of(Collection<Sums> sums, boolean hasMoved) {
+        boolean hasMoneyLeft = sums.stream().anyMatch(one -> one.net() > 0);
+        if (sums.stream().anyMatch(one -> one.disputed() > 0)) {
+            return hasMoneyLeft ? PARTLY_CHARGED_BACK : CHARGED_BACK;
         }
-        if (sums.refunded() > 0) {
-            return sums.net() > 0 ? PARTLY_REFUNDED : REFUNDED;
+        if (sums.stream().anyMatch(one -> one.refunded() > 0)) {
+            return hasMoneyLeft ? PARTLY_REFUNDED : REFUNDED;
         }
-        if (sums.net() > 0) {
+        if (hasMoneyLeft) {
             return PAID;
         }
         return hasMoved ? REVERSED : AUTHORISED;

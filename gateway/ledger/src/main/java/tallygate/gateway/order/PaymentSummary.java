@@ -1,7 +1,6 @@
 package tallygate.gateway.order;
 
 import java.time.Instant;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -50,15 +49,10 @@ public record PaymentSummary(
                     .forEach((route, delivery) ->
                             deliveries.merge(route, delivery, BinaryOperator.minBy(Comparator.naturalOrder())));
         }
-        List<PaymentState> states = sums.entrySet().stream()
-                .map(currency -> PaymentState.of(
-                        currency.getValue(),
-                        movements.stream()
-                                .anyMatch(movement -> movement.amount().minor() != 0
-                                        && movement.amount().currency().equals(currency.getKey()))))
-                .toList();
+        boolean hasMoved =
+                movements.stream().anyMatch(movement -> movement.amount().minor() != 0);
         return new PaymentSummary(
-                Collections.min(states),
+                PaymentState.of(sums.values(), hasMoved),
                 amounts(sums, Sums::collected),
                 amounts(sums, Sums::net),
                 deliveries,
