@@ -180,17 +180,6 @@ public final class OperationsSql {
 
     static final String WAIT_FAILED = cappedCount("async_task WHERE status = {task.failed}");
 
-    /**
-     * Counts the tasks that are held because they arrived under a revoked key. Reads no task unless a key was ever
-     * revoked. A held task is due in two centuries, so the index of due times finds it.
-     */
-    static final String WAIT_SUSPECTS = cappedCount("""
-        (SELECT id FROM key_revocation LIMIT 1) r
-         STRAIGHT_JOIN async_task t FORCE INDEX (k_due)
-            ON t.status = {task.pending} AND t.next_retry_time > UTC_TIMESTAMP(3) + INTERVAL 100 YEAR
-         WHERE t.wait_reason = {wait.held} AND t.suspect = {suspicion.suspect}
-        """);
-
     static final String WAIT_CONFLICTS = cappedCount("callback_conflict WHERE resolved_at IS NULL");
     static final String WAIT_DISCREPANCIES =
             cappedCount("discrepancy WHERE status IN ({discrepancy.open}, {discrepancy.in_work})");

@@ -48,13 +48,7 @@ public final class OperationsStore {
 
     /** Counts of items that need an operator, capped at 1,000. */
     public record Waiting(
-            int failed,
-            int suspects,
-            int conflicts,
-            int discrepancies,
-            int deadLetters,
-            int approvals,
-            boolean hasSagas) {}
+            int failed, int conflicts, int discrepancies, int deadLetters, int approvals, boolean hasSagas) {}
 
     /**
      * The fields of a failed task that grouping needs.
@@ -285,7 +279,6 @@ public final class OperationsStore {
                 "count waiting",
                 session -> new Waiting(
                         number(session, OperationsSql.WAIT_FAILED),
-                        number(session, OperationsSql.WAIT_SUSPECTS),
                         number(session, OperationsSql.WAIT_CONFLICTS),
                         number(session, OperationsSql.WAIT_DISCREPANCIES),
                         number(session, OperationsSql.WAIT_DEAD),

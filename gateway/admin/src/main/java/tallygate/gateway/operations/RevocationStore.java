@@ -77,6 +77,10 @@ public final class RevocationStore {
     private static final String CURSORS =
             "SELECT endpoint, last_id, created_at FROM key_revocation WHERE status = {revocation.running}";
 
+    private static final String ENDPOINTS = "SELECT DISTINCT endpoint FROM key_revocation";
+
+    private static final int SUSPECTS_MAX = 10_000;
+
     private static final String RUNNING = "SELECT endpoint FROM key_revocation WHERE status = {revocation.running}";
 
     /** A task gets its id before it is committed, so one may appear behind the cursor for about this long. */
@@ -138,9 +142,14 @@ public final class RevocationStore {
                                 row.instant("created_at"))));
     }
 
+    /** The endpoints that have had a revocation. */
+    List<String> endpoints() {
+        return transactor.list("find revocations", row -> row.getString("endpoint"), ENDPOINTS);
+    }
+
     /** Empty if the endpoint has had no revocation. */
-    public Optional<Suspects> suspects(String endpoint, int limit) {
-        return transactor.read("list suspects", session -> SuspectList.read(session, endpoint, limit));
+    public Optional<Suspects> suspects(String endpoint) {
+        return transactor.read("list suspects", session -> SuspectList.read(session, endpoint, SUSPECTS_MAX));
     }
 
     private record Window(IdWindow ids, long ofEndpoint) {}

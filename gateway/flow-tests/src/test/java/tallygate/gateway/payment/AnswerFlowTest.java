@@ -317,11 +317,13 @@ class AnswerFlowTest {
         assertThat(Console.text(console.get("/approvals/" + request).body())).contains("Release: 2 deliveries");
     }
 
-    @Test
-    void deliveriesThatARevokedKeyHoldsNeedAttentionUntilTheyAreReleased() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"500, deliveries release", "500, ledger void", "200, deliveries release", "200, ledger void"})
+    void aPaymentUnderARevokedKeyNeedsAttentionUntilItIsChecked(int response, String verdict) throws Exception {
         startWithApprovals();
-        gateway.receiver().respond("/orders", 500);
+        gateway.receiver().respond("/orders", response);
         shop.checkout("A", 5000);
+        gateway.advance(ofSeconds(5));
         shop.approved(
                 "keys",
                 "revoke",
@@ -333,20 +335,23 @@ class AnswerFlowTest {
                 gateway.now().minusSeconds(60).toString());
         gateway.receiver().respond("/orders", 200);
         gateway.advance(ofMinutes(10));
-
-        console.signIn();
-        assertThat(Console.text(console.get("/alerts").body())).contains("Deliveries held for a revoked key: 1");
-        assertThat(gateway.command("status").out()).contains("revoked key");
-        assertThat(Console.text(console.get("/tasks?status=held").body())).doesNotContainPattern("in \\d+ d");
-
         String carrier = gateway.column("SELECT id FROM async_task WHERE effect_key = 'shop:paid:pi_A'")
                 .getFirst();
-        shop.approved("deliveries", "release", carrier);
+
+        console.signIn();
+        assertThat(Console.text(console.get("/alerts").body())).contains("may be forged");
+        assertThat(gateway.command("status").out()).contains("may be forged");
+        assertThat(Console.text(console.get("/tasks?status=held").body())).doesNotContainPattern("in \\d+ d");
+        assertThat(Console.text(console.get("/tasks/" + carrier).body()))
+                .contains("under a revoked key", "Release")
+                .doesNotContain("Resend");
+
+        shop.approved((verdict + " " + carrier).split(" "));
         gateway.advance(ofMinutes(1));
 
-        assertThat(gateway.receiver().requests("/orders")).hasSizeGreaterThan(1);
-        assertThat(Console.text(console.get("/alerts").body())).doesNotContain("held for a revoked key");
-        assertThat(gateway.command("status").out()).doesNotContain("revoked key");
+        assertThat(received().getOrDefault("A", 0L)).isEqualTo(verdict.endsWith("void") ? 0 : 5000);
+        assertThat(Console.text(console.get("/alerts").body())).doesNotContain("may be forged");
+        assertThat(gateway.command("status").out()).doesNotContain("may be forged");
     }
 
     @Test
@@ -640,6 +645,30 @@ class AnswerFlowTest {
         assertThat(Console.text(order("A")))
                 .containsPattern("A movement was booked by hand\\..*By \\S+\\. Reason: goodwill");
         assertLedgerAddsUp();
+    }
+
+    @Test
+    void aConfirmedRefundInAnotherCurrencyIsReportedUntilItIsVoided() throws Exception {
+        start("");
+        shop.intent("A", 4500);
+        gateway.advance(ofSeconds(10));
+        String adjust =
+                "ledger adjust --endpoint shop --currency USD --kind refunded --order A --amount 7 --reason typed";
+        assertThat(gateway.command(adjust.split(" ")).err()).contains(new Money(4500, "EUR").text());
+        gateway.command((adjust + " --exceeds-payment").split(" "));
+        gateway.advance(ofMinutes(5));
+        String open = "SELECT kind FROM discrepancy WHERE resolved_at IS NULL";
+
+        assertThat(gateway.column(open)).containsExactly("unbooked-event");
+        assertThat(gateway.command("payments", "show", "A").out()).startsWith("partly-refunded");
+
+        String refund = gateway.column("SELECT id FROM async_task WHERE currency = 'USD'")
+                .getFirst();
+        gateway.command("ledger", "void", refund, "--reason", "wrong currency");
+        gateway.advance(ofMinutes(5));
+
+        assertThat(gateway.column(open)).isEmpty();
+        assertThat(gateway.command("payments", "show", "A").out()).startsWith("paid");
     }
 
     @Test

@@ -162,7 +162,7 @@ class CorrectionFlowTest {
 
         assertThat(gateway.get(review + "assign-order&orderId=%3Cb%3E").body())
                 .containsSubsequence(
-                        "Booked now",
+                        "Affected entries that count now",
                         ">A<",
                         "EUR 45.00",
                         "New entries",

@@ -44,6 +44,7 @@ import tallygate.imitation.StripeEvents;
 @Tag("slow")
 @Tag("mysql-ci")
 class StoredReleaseTest {
+    private static final String UNCHECKED_SUSPECT = "maybe-forged app";
     /** Half a minute after the old node has stopped. */
     private static final Instant START = Instant.parse("2027-01-01T04:47:00Z");
 
@@ -133,9 +134,8 @@ class StoredReleaseTest {
         waitMinutes(7);
         everythingIsAsItWasLeft();
         assertThat(newDeliveries()).isEmpty();
-        assertThat(shop.requests("/alerts"))
-                .extracting(StubReceiver.Request::body)
-                .isEmpty();
+        assertThat(told("alerts")).as("only what 0.12.0 has never told").containsExactly(UNCHECKED_SUSPECT);
+        assertThat(shop.requests("/alerts")).hasSize(1);
         assertThat(Points.BOOKED).isEmpty();
         assertThat(gateway.column("SELECT payload_key FROM saga_instance"
                         + " UNION SELECT payload_key FROM saga_log WHERE LENGTH(response) > 0"))
@@ -394,7 +394,7 @@ class StoredReleaseTest {
                 .containsExactlyInAnyOrder(
                         "/orders retrying 1100 shop:paid:pi_retrying", "/orders failed 1300 shop:paid:pi_failed");
         assertThat(get("tasks/" + task("early")).path("status").asText()).isEqualTo("success");
-        assertThat(told("alerts")).isEmpty();
+        assertThat(told("alerts")).containsExactly(UNCHECKED_SUSPECT);
         assertThat(told("resolved"))
                 .containsExactlyInAnyOrder(
                         "not-delivered " + shopAddress(),
@@ -427,7 +427,9 @@ class StoredReleaseTest {
     private List<String> told(String list) {
         return shop.requests("/alerts").stream()
                 .flatMap(message -> message.json().path(list).valueStream())
-                .map(alert -> line(alert, "incident/kind", "incident/scope", "incident/topic"))
+                .map(alert -> alert.has("incident")
+                        ? line(alert, "incident/kind", "incident/scope", "incident/topic")
+                        : line(alert, "kind", "subject"))
                 .toList();
     }
 

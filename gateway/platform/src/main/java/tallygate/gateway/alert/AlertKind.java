@@ -65,6 +65,7 @@ public enum AlertKind {
     WEBHOOK_MISCONFIGURED(IncidentKind.NONE, Runbook.WEBHOOKS, AlertProblem.NO_WEBHOOKS),
     TEST_ENVIRONMENT(IncidentKind.NONE, Runbook.WEBHOOKS, AlertProblem.SETUP),
     EVENT_QUARANTINED(IncidentKind.NONE, Runbook.WEBHOOKS, AlertProblem.PAYMENTS),
+    MAYBE_FORGED(IncidentKind.NONE, Runbook.WEBHOOKS, AlertProblem.PAYMENTS),
     PROVIDER_FAULT(IncidentKind.NONE, Runbook.WEBHOOKS, AlertProblem.PAYMENTS),
     PLAN_UNSAFE(IncidentKind.NONE, Runbook.DATABASE, AlertProblem.DATABASE),
     /** After a start, the backup needs some minutes to catch up. */

@@ -38,6 +38,7 @@ import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.BulkRetryRunner;
 import tallygate.gateway.operations.OpenDiscrepanciesJob;
 import tallygate.gateway.operations.RevocationJob;
+import tallygate.gateway.operations.SuspectAlerts;
 import tallygate.gateway.order.PaymentList;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.verify.LedgerMonitor;
@@ -188,10 +189,11 @@ public final class MaintenanceJobs implements AutoCloseable {
                 "stuck-entries",
                 StuckEntriesJob.INTERVAL,
                 () -> stuck.run() ? NextRun.NOW : NextRun.after(StuckEntriesJob.INTERVAL));
-        jobs.schedulePaced(
-                "key-revocation",
-                RevocationJob.INTERVAL,
-                new RevocationJob(database.revocations(), releaseQueued, runtime.nanos())::run);
+        var suspects = new SuspectAlerts(database.revocations(), runtime.alerts());
+        jobs.schedule("suspect-alerts", SuspectAlerts.INTERVAL, suspects::check);
+        var revocations = new RevocationJob(
+                database.revocations(), releaseQueued.andThen(_ -> suspects.expectSuspects()), runtime.nanos());
+        jobs.schedulePaced("key-revocation", RevocationJob.INTERVAL, revocations::run);
     }
 
     public void start(ApprovalStore approvals) {

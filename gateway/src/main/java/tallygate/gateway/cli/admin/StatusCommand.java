@@ -22,7 +22,6 @@ import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.Terminal;
-import tallygate.gateway.task.HoldReason;
 
 /** Answers "is all well?" from the running gateway's routes, incidents and alerts. */
 @Command(name = "status", mixinStandardHelpOptions = true)
@@ -55,9 +54,6 @@ public final class StatusCommand extends BaseCommand implements Callable<Integer
         }
         if (!items(api, "rejected/payments?limit=1").isEmpty()) {
             add(problems, "rejected-payments", "warning", message("status.rejected"));
-        }
-        if (items(api, "tasks?status=held").findValuesAsText("holdReason").contains(HoldReason.REVOKED_KEY.word())) {
-            add(problems, "held-suspects", "warning", message("status.suspects"));
         }
 
         ObjectNode status = JsonNodeFactory.instance.objectNode().put("well", problems.isEmpty());

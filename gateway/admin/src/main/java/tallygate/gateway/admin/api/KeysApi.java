@@ -33,7 +33,6 @@ import tallygate.gateway.task.TaskId;
  * forged, and are not sent until they are released.
  */
 public final class KeysApi {
-    private static final int SUSPECTS_MAX = 10_000;
     private static final KeyTrial.SignedPage NONE = new KeyTrial.SignedPage(List.of(), Optional.empty());
     private static final int REVOCATIONS_MAX = 200;
 
@@ -198,7 +197,7 @@ public final class KeysApi {
         if (id.isEmpty() && !isRevoked) {
             throw held.isEmpty() ? missing(endpoint) : ProblemException.notFound("error.no-key", endpoint, key);
         }
-        Optional<RevocationStore.Suspects> suspects = revocations.suspects(endpoint, SUSPECTS_MAX);
+        Optional<RevocationStore.Suspects> suspects = revocations.suspects(endpoint);
         // For a revoked key, only the suspects are checked. For any other, the history is read page by page.
         KeyTrial.SignedPage found = id.flatMap(known -> isRevoked && suspects.isPresent()
                         ? keyService

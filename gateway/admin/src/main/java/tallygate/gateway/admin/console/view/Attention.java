@@ -281,7 +281,6 @@ public final class Attention {
                 "/dead-letters",
                 AlertKind.SAGA_DEAD_LETTER,
                 AlertKind.SAGA_PATROL);
-        addQueue(waiting.suspects(), "warn", "todo.suspects", "/tasks?status=held");
         addQueue(waiting.discrepancies(), "warn", "todo.discrepancies", "/discrepancies", AlertKind.DISCREPANCIES_OPEN);
         addQueue(waiting.conflicts(), "conflict", "todo.conflicts", "/conflicts", AlertKind.EVENT_CONFLICT);
         addQueue(waiting.approvals(), "person", "todo.approvals", "/approvals");

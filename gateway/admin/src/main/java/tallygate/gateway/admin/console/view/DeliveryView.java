@@ -118,6 +118,9 @@ public record DeliveryView(
             return context.text(
                     "order.waiting-does-not-use", context.waits(task.waits().get()));
         }
+        if (row.awaitsVerdict() && task.status().matches("success|compensated") && !task.followsCarrier()) {
+            return context.text("order.release-suspect-hint");
+        }
         if (isProbing) {
             return context.text("order.probe-pending");
         }
@@ -171,12 +174,11 @@ public record DeliveryView(
     }
 
     /**
-     * True if the task waits for a release, so that pages offer no retry, resend or resolve. It is held, or it is
-     * pending or failed and arrived under a revoked signing key.
+     * True if the task waits for a release, so that pages offer no retry, resend or resolve. It is held, or it
+     * arrived under a revoked signing key and nobody has checked it.
      */
     public static boolean offersOnlyRelease(TaskRow task) {
-        return task.allows(TaskEvent.RELEASE)
-                || (task.allows(TaskEvent.RELEASE_SUSPECT) && task.allows(TaskEvent.RETRY));
+        return task.allows(TaskEvent.RELEASE) || task.allows(TaskEvent.RELEASE_SUSPECT);
     }
 
     /**

@@ -30,7 +30,7 @@ import tallygate.signature.RawRequest;
 public final class Views {
     private static final Logger log = LoggerFactory.getLogger(Views.class);
 
-    static final OperationsStore.Waiting NOTHING_KNOWN = new OperationsStore.Waiting(0, 0, 0, 0, 0, 0, false);
+    static final OperationsStore.Waiting NOTHING_KNOWN = new OperationsStore.Waiting(0, 0, 0, 0, 0, false);
 
     private final TemplateEngine engine = TemplateEngine.createPrecompiled(ContentType.Html);
     private final OperationsStore store;
