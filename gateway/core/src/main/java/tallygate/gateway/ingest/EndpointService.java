@@ -61,20 +61,15 @@ public final class EndpointService {
     /**
      * An endpoint's usage on this node since startup.
      *
+     * @param signed number of verified requests, also under keys that have been removed
+     * @param last when the latest of them arrived
      * @param refused number of rejected requests
      * @param canTest a test callback can be signed for it
      */
-    public record EndpointUse(Endpoint endpoint, List<KeyUse> keys, long refused, boolean canTest) {
+    public record EndpointUse(
+            Endpoint endpoint, List<KeyUse> keys, long signed, Optional<Instant> last, long refused, boolean canTest) {
         public EndpointUse {
             keys = List.copyOf(keys);
-        }
-
-        public Optional<Instant> last() {
-            return keys.stream().flatMap(key -> key.last().stream()).max(Instant::compareTo);
-        }
-
-        public long signed() {
-            return keys.stream().mapToLong(KeyUse::signed).sum();
         }
     }
 
@@ -126,6 +121,8 @@ public final class EndpointService {
                         activeEndpoint.endpoint().bound().keys().stream()
                                 .map(activeEndpoint.meters()::use)
                                 .toList(),
+                        activeEndpoint.meters().verified(),
+                        activeEndpoint.meters().lastVerified(),
                         activeEndpoint.meters().refused(),
                         activeEndpoint.endpoint().bound().maker().isPresent()));
     }

@@ -94,6 +94,20 @@ class LeakedKeyFlowTest {
     }
 
     @Test
+    void anEndpointKeepsItsCountsWhenItsOldKeyIsRemoved() throws Exception {
+        start(CONFIG.replace("[SECRET]", "[" + NEW_SECRET + ", SECRET]"));
+        pay("A");
+        for (String secrets : List.of("[SECRET]", "[" + NEW_SECRET + "]")) {
+            gateway.writeConfig(CONFIG.replace("[SECRET]", secrets));
+            run("reload");
+        }
+        assertThat(gateway.stripe("shop", gateway.payment("B", 5000))).isNotEqualTo(200);
+
+        assertThat(gateway.get("/endpoints").body()).contains("Receiving").doesNotContain("All rejected");
+        assertThat(gateway.get("/api/v1/endpoints").body()).contains("\"signed\":1");
+    }
+
+    @Test
     void stopsATaskThatANodeHadLeasedButNotStarted() throws Exception {
         start(CONFIG.replace("    retry:", "    concurrency: 1\n    retry:"));
         gateway.receiver().hold();

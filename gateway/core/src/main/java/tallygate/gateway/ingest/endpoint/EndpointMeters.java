@@ -3,6 +3,7 @@ package tallygate.gateway.ingest.endpoint;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +41,7 @@ public final class EndpointMeters {
 
     private static final String ACKNOWLEDGED = "tallygate.callbacks.acknowledged";
     private static final String REJECTIONS = "tallygate.verify.failures";
+    private static final String BY_KEY = "tallygate.key.callbacks";
     private static final String DUPLICATE = "duplicate";
 
     public final Counter stored;
@@ -55,11 +57,16 @@ public final class EndpointMeters {
     private final Counter newCallbacks;
     private final Counter duplicateCallbacks;
     private final Map<String, KeyMeter> byKey;
+    private final AtomicLong lastVerifiedMillis = new AtomicLong();
+    private final MeterRegistry registry;
+    private final String endpoint;
 
     private final EnumCounters<ResponseKind> responses;
     private final EnumCounters<Reason> rejections;
 
     public EndpointMeters(MeterRegistry registry, String endpoint, List<HeldKey> keys) {
+        this.registry = registry;
+        this.endpoint = endpoint;
         Meters meters = Meters.in(registry).tag("endpoint", endpoint);
         byKey = byKey(meters, keys);
         stored = meters.counter("tallygate.events.stored", "Events stored for the first time.");
@@ -125,7 +132,7 @@ public final class EndpointMeters {
                     id -> new KeyMeter(
                             meters.tag("key", id)
                                     .tag("slot", key.slot())
-                                    .counter("tallygate.key.callbacks", "Verified callbacks by signing key."),
+                                    .counter(BY_KEY, "Verified callbacks by signing key."),
                             new AtomicLong()));
         }
         return Map.copyOf(counters);
@@ -133,6 +140,7 @@ public final class EndpointMeters {
 
     /** A key that is not among the endpoint's own, such as one that came with the request, is not counted. */
     public void signedWith(String keyId, Instant at) {
+        lastVerifiedMillis.setOpaque(at.toEpochMilli());
         KeyMeter meter = byKey.get(keyId);
         if (meter != null) {
             meter.callbacks().increment();
@@ -143,11 +151,29 @@ public final class EndpointMeters {
     /** Callbacks verified with this key since startup, and the time of the latest. */
     public KeyUse use(HeldKey key) {
         KeyMeter meter = byKey.get(key.id());
-        long last = meter == null ? 0 : meter.lastMillis().getOpaque();
         return new KeyUse(
-                key,
-                meter == null ? 0 : (long) meter.callbacks().count(),
-                last == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(last)));
+                key, verified(Tags.of("key", key.id())), meter == null ? Optional.empty() : time(meter.lastMillis()));
+    }
+
+    /** Callbacks verified since startup, also with keys that a reload has removed. */
+    public long verified() {
+        return verified(Tags.empty());
+    }
+
+    /** Reads the registry, since a key gets another counter when a reload moves it to another slot. */
+    private long verified(Tags tags) {
+        return registry.find(BY_KEY).tags(tags.and("endpoint", endpoint)).counters().stream()
+                .mapToLong(counter -> (long) counter.count())
+                .sum();
+    }
+
+    /** When the latest callback was verified, with whichever key. */
+    public Optional<Instant> lastVerified() {
+        return time(lastVerifiedMillis);
+    }
+
+    private static Optional<Instant> time(AtomicLong millis) {
+        return Optional.of(millis.getOpaque()).filter(at -> at != 0).map(Instant::ofEpochMilli);
     }
 
     /** Rejected requests since startup. */
@@ -189,7 +215,7 @@ public final class EndpointMeters {
 
     /** Keeps each key's last use across a reload; the counters live in the registry already. */
     public void continueFrom(EndpointMeters previous) {
-
+        lastVerifiedMillis.accumulateAndGet(previous.lastVerifiedMillis.get(), Math::max);
         previous.byKey.forEach((id, before) -> {
             KeyMeter meter = byKey.get(id);
             if (meter != null) {

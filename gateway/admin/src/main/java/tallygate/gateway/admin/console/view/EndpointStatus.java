@@ -22,7 +22,7 @@ public record EndpointStatus(String sign, String text) {
                             ? context.text("endpoint.key-expired")
                             : context.text("endpoint.key-expires", context.ago(end.get())));
         }
-        if (use.refused() > 0 && use.signed() == 0) {
+        if (use.refused() > 0 && use.signed() == 0 && use.last().isEmpty()) {
             return new EndpointStatus("failed", context.text("endpoint.all-rejected"));
         }
         return use.last()
