@@ -8,6 +8,8 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.jdbc.JdbcSession;
 import tallygate.gateway.operations.OperatorAction.ResendTask;
 import tallygate.gateway.payment.store.Corrections;
+import tallygate.gateway.payment.store.RevokedKeys;
+import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.store.OperatorUpdates;
 
 /** Makes a delivered task pending again. */
@@ -31,6 +33,9 @@ final class ResendTaskHandler extends ActionHandler<ResendTask> {
                     "forwards a webhook whose payment was voided or moved since, and would undo that in the shop;"
                             + " correct the shop by hand instead");
         }
+        if (isForged(session, action.task())) {
+            throw refused(action.task(), "arrived under a revoked key and was voided; undo the void if it is real");
+        }
         Sentence summary = Sentence.of("effect.resend", action.task())
                 .append(TaskAmounts.summary(session, List.of(action.task())));
         if (Corrections.isVoided(session, action.task())) {
@@ -42,12 +47,16 @@ final class ResendTaskHandler extends ActionHandler<ResendTask> {
     @Override
     boolean applies(JdbcSession session, Approved request) throws SQLException {
         return hasVersion(session, request.task(), request.detail())
-                && !Corrections.isOutdatedWebhook(session, request.task());
+                && !Corrections.isOutdatedWebhook(session, request.task())
+                && !isForged(session, request.task());
+    }
+
+    private static boolean isForged(JdbcSession session, TaskId task) throws SQLException {
+        return RevokedKeys.isSuspect(session, task) && Corrections.isVoided(session, task);
     }
 
     @Override
     public Optional<Change> execute(JdbcSession session, Approved approved) throws SQLException {
-
         return OperatorUpdates.resend(session, approved.task(), approved.detail(), true)
                 ? Optional.of(new Change("version=" + approved.detail(), "status=pending"))
                 : Optional.empty();

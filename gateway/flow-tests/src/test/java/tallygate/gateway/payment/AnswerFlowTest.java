@@ -352,6 +352,9 @@ class AnswerFlowTest {
         assertThat(received().getOrDefault("A", 0L)).isEqualTo(verdict.endsWith("void") ? 0 : 5000);
         assertThat(Console.text(console.get("/alerts").body())).doesNotContain("may be forged");
         assertThat(gateway.command("status").out()).doesNotContain("may be forged");
+        assertThat(Console.text(console.get("/tasks/" + carrier).body()).contains("Resend"))
+                .as("a forgery is never sent again")
+                .isEqualTo(verdict.endsWith("release"));
     }
 
     @Test
