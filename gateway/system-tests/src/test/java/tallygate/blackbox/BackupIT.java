@@ -34,6 +34,11 @@ import tallygate.project.Repository;
 /** The commands of backup.md beside a shop's tables, and with bad input. */
 @Tag("full")
 class BackupIT {
+    /** An installation may still have this from the manual of 0.12.0. */
+    private static final String COMPRESS =
+            "ALTER TABLE async_task MODIFY payload LONGBLOB COMPRESSED NULL DEFAULT ('') COMMENT 'the exact bytes of"
+                    + " the body; NULL: emptied by retention'";
+
     @TempDir
     private Path folder;
 
@@ -65,7 +70,7 @@ class BackupIT {
         try (BackedUpServer server = installation(Kind.MARIADB)) {
             TestDatabase database = server.database();
             String insert = "INSERT INTO async_task (route, payload, event_id) VALUES ('mail', REPEAT('ab', 2000), ";
-            execute(database, Manual.block("database.md", "sql", "LONGBLOB COMPRESSED"), insert + "'long-dumped')");
+            execute(database, COMPRESS, insert + "'long-dumped')");
             assertSucceeds(server.backUp());
             execute(database, insert + "'long-logged')", "UPDATE async_task SET attempts = 2", "FLUSH BINARY LOGS");
             Map<String, String> before = server.checksums();
