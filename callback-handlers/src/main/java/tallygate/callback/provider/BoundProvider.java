@@ -74,6 +74,17 @@ public interface BoundProvider {
         return List.of();
     }
 
+    /**
+     * What a rejected request says, although anyone may have sent it. This tells operators which payments may be
+     * missing, and must never be stored as an event. Not for the hot path.
+     *
+     * @param at when it arrived
+     * @return empty if it cannot be parsed or decrypted, or if it names another merchant
+     */
+    default List<PaymentEvent> readClaimed(RawRequest request, Instant at) {
+        return readProven(request);
+    }
+
     /** Generates test callbacks; empty if that needs a private key and none is configured. */
     default Optional<CallbackMaker> maker() {
         return Optional.empty();

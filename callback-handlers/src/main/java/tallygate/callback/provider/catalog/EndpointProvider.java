@@ -177,6 +177,15 @@ final class EndpointProvider implements BoundProvider {
     }
 
     @Override
+    public List<PaymentEvent> readClaimed(RawRequest request, Instant at) {
+        return rules.events()
+                .apply(
+                        provider.judge(request, Optional.of(at)) instanceof VerificationResult.Genuine genuine
+                                ? genuine.events()
+                                : provider.readClaimed(request, at));
+    }
+
+    @Override
     public Optional<Predicate<String>> successTest(RawRequest webhook) {
         return provider.successTest(webhook);
     }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.Finding;
 import tallygate.callback.provider.Finding.Cause;
@@ -43,12 +44,22 @@ record AlipayScheme(
             throws VerificationException, UnreadableException {
         FormFields raw = Forms.parseLatin1(request);
         KnownKey key = verifySignature(raw);
+        return new VerificationResult.Genuine(read(request, raw), "", key.id(), Alipay.RESPONSES.success());
+    }
+
+    @Override
+    public List<PaymentEvent> readClaimed(RawRequest request, Instant at)
+            throws VerificationException, UnreadableException {
+        return read(request, Forms.parseLatin1(request));
+    }
+
+    private List<PaymentEvent> read(RawRequest request, FormFields raw)
+            throws VerificationException, UnreadableException {
         FormFields fields = decoded(request.body(), raw);
         Require.identity("seller_id", options.merchantIds(), fields.text("seller_id"));
         Require.identity("app_id", options.appIds(), fields.text("app_id"));
         byte[] content = isUtf8(raw) ? request.body() : Forms.encode(fields.toMap());
-        return new VerificationResult.Genuine(
-                List.of(AlipayEvents.read(fields, content)), "", key.id(), Alipay.RESPONSES.success());
+        return List.of(AlipayEvents.read(fields, content));
     }
 
     private KnownKey verifySignature(FormFields raw) throws VerificationException {

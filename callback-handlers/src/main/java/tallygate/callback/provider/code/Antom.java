@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.CredentialKey;
@@ -97,6 +98,14 @@ record Antom(String clientId, Map<String, KnownKey> keys, boolean booksCaptures,
                 "",
                 key.id(),
                 RESPONSES.success());
+    }
+
+    @Override
+    public List<PaymentEvent> readClaimed(RawRequest request, Instant at)
+            throws VerificationException, UnreadableException {
+        Require.identity(
+                "client-id", Optional.of(clientId), Require.header(request, "client-id", Reason.SIGNATURE_MISSING));
+        return List.of(AntomEvents.read(JsonReader.read(request.body()), request.body(), booksCaptures));
     }
 
     /** The registered path if a proxy rewrites it, otherwise the request's. */

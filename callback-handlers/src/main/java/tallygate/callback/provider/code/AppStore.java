@@ -134,6 +134,20 @@ record AppStore(Map<String, X509Certificate> roots, List<String> bundleIds, Endp
                 List.of(event), new String(event.content(), StandardCharsets.UTF_8), root, RESPONSES.success());
     }
 
+    @Override
+    public List<PaymentEvent> readClaimed(RawRequest request, Instant at)
+            throws VerificationException, UnreadableException {
+        JsonValue notification = CompactJws.parse(Require.signature(JsonReader.read(request.body()), "/signedPayload"))
+                .payload();
+        JsonValue subject = AppStoreEvents.subject(notification);
+        checkApp(subject);
+        String transaction = subject.scalarAt("/signedTransactionInfo");
+        return transaction.isEmpty()
+                ? List.of()
+                : List.of(AppStoreEvents.read(
+                        notification, CompactJws.parse(transaction).payload()));
+    }
+
     /** The notification history holds the signed notifications themselves. */
     @Override
     public List<PaymentEvent> readProven(RawRequest request) throws VerificationException, UnreadableException {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import tallygate.callback.CallbackResponse;
+import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
@@ -76,9 +77,18 @@ record Braintree(String publicKey, List<HmacKey> keys) implements Scheme {
                 keys,
                 k -> matches(k, payload.getBytes(StandardCharsets.US_ASCII), candidates),
                 "none of " + keys.size() + " private keys signed bt_payload of " + payload.length() + " characters");
+        return new VerificationResult.Genuine(read(payload), "", key.id(), RESPONSES.success());
+    }
+
+    @Override
+    public List<PaymentEvent> readClaimed(RawRequest request, Instant at)
+            throws VerificationException, UnreadableException {
+        return read(Forms.parseUnique(request).text("bt_payload"));
+    }
+
+    private static List<PaymentEvent> read(String payload) throws VerificationException, UnreadableException {
         byte[] content = Require.base64(payload.replace("\n", ""), "bt_payload");
-        return new VerificationResult.Genuine(
-                List.of(BraintreeEvents.read(XmlReader.read(content), content)), "", key.id(), RESPONSES.success());
+        return List.of(BraintreeEvents.read(XmlReader.read(content), content));
     }
 
     /** The endpoint proves that it holds the keys; the response is {@code public key|HMAC of the challenge}. */

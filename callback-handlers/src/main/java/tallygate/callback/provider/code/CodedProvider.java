@@ -102,6 +102,15 @@ record CodedProvider(
     }
 
     @Override
+    public List<PaymentEvent> readClaimed(RawRequest request, Instant at) {
+        try {
+            return scheme.readClaimed(request, at);
+        } catch (VerificationException | UnreadableException _) {
+            return List.of();
+        }
+    }
+
+    @Override
     public String asWritten(String currency) {
         return spelling.apply(currency);
     }

@@ -68,11 +68,21 @@ record DouyinMini(List<Secret> tokens, EndpointOptions options) implements Schem
                 t -> MessageDigest.isEqual(digest(timestamp, nonce, message, t), signature),
                 "none of " + tokens.size() + " tokens signed the msg of " + message.length() + " characters");
         ReplayWindow.checkIfConfigured(options, Moments.epochSeconds(timestamp), at, "the timestamp is not a number");
+        return new VerificationResult.Genuine(read(outer), "", token.id(), RESPONSES.success());
+    }
+
+    @Override
+    public List<PaymentEvent> readClaimed(RawRequest request, Instant at)
+            throws VerificationException, UnreadableException {
+        return read(JsonReader.read(request.body()));
+    }
+
+    private List<PaymentEvent> read(JsonValue outer) throws VerificationException, UnreadableException {
+        String message = outer.scalarAt("/msg");
         JsonValue content = JsonReader.read(message);
         Require.identity("appid", options.appIds(), content.scalarAt("/appid"));
         Require.identity("seller_uid", options.merchantIds(), content.scalarAt("/seller_uid"));
-        PaymentEvent event = event(outer.scalarAt("/type"), content, message.getBytes(StandardCharsets.UTF_8));
-        return new VerificationResult.Genuine(List.of(event), "", token.id(), RESPONSES.success());
+        return List.of(event(outer.scalarAt("/type"), content, message.getBytes(StandardCharsets.UTF_8)));
     }
 
     private static byte[] digest(String timestamp, String nonce, String message, Secret token) {

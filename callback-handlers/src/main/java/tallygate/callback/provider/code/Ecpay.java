@@ -66,6 +66,18 @@ record Ecpay(Secret hashKey, Secret hashIv, HashAlgorithm hash, BlockCipher ciph
         return Forms.isJson(request) ? encrypted(request) : form(request);
     }
 
+    @Override
+    public List<PaymentEvent> readClaimed(RawRequest request, Instant at)
+            throws VerificationException, UnreadableException {
+        return Forms.isJson(request) ? List.of() : read(Forms.parseUnique(request), request.body());
+    }
+
+    private List<PaymentEvent> read(FormFields fields, byte[] body) throws VerificationException, UnreadableException {
+        FormFields named = Forms.normalizeNames(fields, EcpayEvents.KNOWN_FIELDS);
+        Require.identity("MerchantID", options.merchantIds(), named.text("MerchantID"));
+        return List.of(EcpayEvents.form(named, body));
+    }
+
     private VerificationResult form(RawRequest request) throws VerificationException, UnreadableException {
         FormFields fields = Forms.parseUnique(request);
         String mac = Forms.signature(fields, MAC);
@@ -73,10 +85,7 @@ record Ecpay(Secret hashKey, Secret hashIv, HashAlgorithm hash, BlockCipher ciph
         Require.signatureMatches(
                 MessageDigest.isEqual(mac(fields.toMap(), hashKey), received),
                 "HashKey and HashIV did not sign these " + fields.fields().size() + " fields with " + hash);
-        FormFields named = Forms.normalizeNames(fields, EcpayEvents.KNOWN_FIELDS);
-        Require.identity("MerchantID", options.merchantIds(), named.text("MerchantID"));
-        PaymentEvent event = EcpayEvents.form(named, request.body());
-        return new VerificationResult.Genuine(List.of(event), "", hashKey.id(), RESPONSES.success());
+        return new VerificationResult.Genuine(read(fields, request.body()), "", hashKey.id(), RESPONSES.success());
     }
 
     /** The digest of key, fields and IV, URL-encoded as .NET does. Empty values are included. */

@@ -104,6 +104,12 @@ record Opayo(String vendor, Secret key, Responses responses) implements Scheme {
                 List.of(event(fields, request.body())), "", key.id(), responses.success());
     }
 
+    @Override
+    public List<PaymentEvent> readClaimed(RawRequest request, Instant at)
+            throws VerificationException, UnreadableException {
+        return List.of(event(Forms.parseUnique(request), request.body()));
+    }
+
     private byte[] signature(UnaryOperator<String> fields, Secret key) {
         String text = SIGNED.stream()
                 .map(name -> name.equals(VENDOR) ? vendor : name.equals(KEY) ? key.text() : fields.apply(name))

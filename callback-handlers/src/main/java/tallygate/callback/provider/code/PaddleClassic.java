@@ -73,6 +73,12 @@ record PaddleClassic(List<KnownKey> keys) implements Scheme {
                 List.of(event(fields, request.body())), "", key.id(), RESPONSES.success());
     }
 
+    @Override
+    public List<PaymentEvent> readClaimed(RawRequest request, Instant at)
+            throws VerificationException, UnreadableException {
+        return List.of(event(Forms.parseUnique(request), request.body()));
+    }
+
     /** PHP's serialize() of an array of texts, sorted by name; lengths count bytes. */
     private static byte[] serialized(Map<String, String> all) {
         Map<String, String> fields = new TreeMap<>(all);

@@ -148,6 +148,12 @@ record PayPal(String webhookId, List<Signer> signers, Optional<String> trustErro
     }
 
     @Override
+    public List<PaymentEvent> readClaimed(RawRequest request, Instant at)
+            throws VerificationException, UnreadableException {
+        return readProven(request);
+    }
+
+    @Override
     public List<PaymentEvent> readProven(RawRequest request) throws VerificationException, UnreadableException {
         return List.of(PayPalEvents.read(JsonReader.read(request.body()), request.body(), false, options));
     }

@@ -95,12 +95,25 @@ record Paytm(String keyId, BlockCipher cipher, EndpointOptions options) implemen
         return new VerificationResult.Genuine(List.of(event), "", keyId, RESPONSES.success());
     }
 
+    @Override
+    public List<PaymentEvent> readClaimed(RawRequest request, Instant at)
+            throws VerificationException, UnreadableException {
+        return List.of(
+                Forms.isJson(request)
+                        ? readJson(JsonReader.read(request.body()), request.body())
+                        : readForm(Forms.parseUnique(request), request.body()));
+    }
+
     private PaymentEvent verifyJson(byte[] body) throws VerificationException, UnreadableException {
         JsonValue notification = JsonReader.read(body);
         String checksum = Require.signature(notification, "/head/signature");
         byte[] signed = JsonSlice.member(body, "body")
                 .orElseThrow(() -> new VerificationException(Reason.BODY_MALFORMED, "member body is missing"));
         verifyChecksum(checksum, signed);
+        return readJson(notification, body);
+    }
+
+    private PaymentEvent readJson(JsonValue notification, byte[] body) throws VerificationException {
         Require.identity("mid", options.merchantIds(), notification.scalarAt("/body/mid"));
         return event(name -> notification.scalarAt("/body/" + name), body);
     }
@@ -108,6 +121,10 @@ record Paytm(String keyId, BlockCipher cipher, EndpointOptions options) implemen
     private PaymentEvent verifyForm(FormFields fields, byte[] body) throws VerificationException {
         String checksum = Forms.signature(fields, CHECKSUM);
         verifyChecksum(checksum, signedValues(fields.toMap()));
+        return readForm(fields, body);
+    }
+
+    private PaymentEvent readForm(FormFields fields, byte[] body) throws VerificationException {
         Require.identity("MID", options.merchantIds(), fields.text("MID"));
         return event(name -> fields.text(FORM_NAMES.getOrDefault(name, name)), body);
     }

@@ -88,19 +88,29 @@ record PhonePe(Optional<Secret> authorization, Map<String, Secret> salts, boolea
         return isLegacyCallback || authorization.isEmpty() ? bySalt(request) : byPassword(request, authorization.get());
     }
 
+    @Override
+    public List<PaymentEvent> readClaimed(RawRequest request, Instant at)
+            throws VerificationException, UnreadableException {
+        String response = JsonReader.read(request.body()).scalarAt("/response");
+        return response.isEmpty() ? readWebhook(request) : readCallback(response);
+    }
+
     private VerificationResult byPassword(RawRequest request, Secret expected)
             throws VerificationException, UnreadableException {
         String received = Require.header(request, "Authorization", Reason.SIGNATURE_MISSING);
         Require.signatureMatches(
                 MessageDigest.isEqual(expected.bytes(), received.getBytes(StandardCharsets.UTF_8)),
                 "the Authorization header is not the digest of username and password");
+        return new VerificationResult.Genuine(readWebhook(request), "", expected.id(), RESPONSES.success());
+    }
+
+    private List<PaymentEvent> readWebhook(RawRequest request) throws VerificationException, UnreadableException {
         JsonValue notification = JsonReader.read(request.body());
         if (notification.member("payload").members().isEmpty()) {
             throw new VerificationException(Reason.BODY_MALFORMED, "member payload is missing");
         }
         Require.identity("merchantId", options.merchantIds(), notification.scalarAt("/payload/merchantId"));
-        PaymentEvent event = PhonePeEvents.webhook(notification, request.body(), trustsBody);
-        return new VerificationResult.Genuine(List.of(event), "", expected.id(), RESPONSES.success());
+        return List.of(PhonePeEvents.webhook(notification, request.body(), trustsBody));
     }
 
     private VerificationResult bySalt(RawRequest request) throws VerificationException, UnreadableException {
@@ -121,11 +131,14 @@ record PhonePe(Optional<Secret> authorization, Map<String, Secret> salts, boolea
                 MessageDigest.isEqual(digest(response, salt), received),
                 "salt key " + Require.sanitized(index) + " did not sign the response of " + response.length()
                         + " characters");
+        return new VerificationResult.Genuine(readCallback(response), "", index, RESPONSES.success());
+    }
+
+    private List<PaymentEvent> readCallback(String response) throws VerificationException, UnreadableException {
         byte[] content = Require.base64(response, "the response");
         JsonValue notification = JsonReader.read(content);
         Require.identity("merchantId", options.merchantIds(), notification.scalarAt("/data/merchantId"));
-        return new VerificationResult.Genuine(
-                List.of(PhonePeEvents.callback(notification, content)), "", index, RESPONSES.success());
+        return List.of(PhonePeEvents.callback(notification, content));
     }
 
     private static byte[] digest(String response, Secret salt) {

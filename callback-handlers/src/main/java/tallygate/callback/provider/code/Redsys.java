@@ -129,10 +129,7 @@ record Redsys(List<Key> keys, EndpointOptions options) implements Scheme {
         }
         byte[] received = Require.decoded(WireText.BASE64URL, urlSafe(signature), "field Ds_Signature");
         String parameters = fields.text("ds_merchantparameters");
-        byte[] content = WireText.BASE64URL
-                .decode(urlSafe(parameters))
-                .orElseThrow(
-                        () -> new VerificationException(Reason.BODY_MALFORMED, "Ds_MerchantParameters is not base64"));
+        byte[] content = parameterBytes(parameters);
         Map<String, String> values = values(content);
         String order = values.getOrDefault("ds_order", "");
         if (order.isEmpty()) {
@@ -144,8 +141,27 @@ record Redsys(List<Key> keys, EndpointOptions options) implements Scheme {
                 k -> (isSha512 ? k.sha512ForOrder(order) : k.sha256ForOrder(order)).matches(received, signed),
                 "none of " + keys.size() + " keys, derived for this order, signed these " + signed.length
                         + " characters");
+        return new VerificationResult.Genuine(read(values, content), "", key.id(), RESPONSES.success());
+    }
+
+    @Override
+    public List<PaymentEvent> readClaimed(RawRequest request, Instant at)
+            throws VerificationException, UnreadableException {
+        byte[] content =
+                parameterBytes(withLowerCaseNames(Forms.parseUnique(request)).text("ds_merchantparameters"));
+        return read(values(content), content);
+    }
+
+    private static byte[] parameterBytes(String parameters) throws VerificationException {
+        return WireText.BASE64URL
+                .decode(urlSafe(parameters))
+                .orElseThrow(
+                        () -> new VerificationException(Reason.BODY_MALFORMED, "Ds_MerchantParameters is not base64"));
+    }
+
+    private List<PaymentEvent> read(Map<String, String> values, byte[] content) throws VerificationException {
         Require.identity("Ds_MerchantCode", options.merchantIds(), values.getOrDefault("ds_merchantcode", ""));
-        return new VerificationResult.Genuine(List.of(event(values, content)), "", key.id(), RESPONSES.success());
+        return List.of(event(values, content));
     }
 
     /** Both alphabets are in use, with and without padding. */

@@ -35,6 +35,12 @@ interface Scheme {
         return List.of();
     }
 
+    /** What a request that does not verify says; see {@link tallygate.callback.provider.BoundProvider#readClaimed}. */
+    default List<PaymentEvent> readClaimed(RawRequest request, Instant at)
+            throws VerificationException, UnreadableException {
+        return readRejected(request, at);
+    }
+
     /** Parses events from an API response, which needs no signature check. */
     default List<PaymentEvent> readProven(RawRequest request) throws VerificationException, UnreadableException {
         return List.of();

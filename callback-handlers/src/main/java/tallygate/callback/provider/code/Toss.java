@@ -82,6 +82,17 @@ record Toss(List<HmacKey> keys, List<Secret> depositSecrets) implements Scheme {
         return new VerificationResult.NeedsConfirmation(hint, List.of(claimed), RESPONSES.success());
     }
 
+    @Override
+    public List<PaymentEvent> readClaimed(RawRequest request, Instant at)
+            throws VerificationException, UnreadableException {
+        JsonValue notification = JsonReader.read(request.body());
+        Optional<String> id = Require.optionalHeader(request, ID);
+        return List.of(
+                notification.scalarAt("/eventType").equals(DEPOSIT)
+                        ? TossEvents.deposit(notification, request.body(), id)
+                        : TossEvents.entity(notification, request.body(), id));
+    }
+
     private String signedBy(RawRequest request) throws VerificationException {
         String header = Require.header(request, SIGNATURE, Reason.SIGNATURE_MISSING);
         String time = Require.header(request, TIME, Reason.TIMESTAMP_MISSING);

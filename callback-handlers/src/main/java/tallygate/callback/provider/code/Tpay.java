@@ -97,9 +97,18 @@ record Tpay(List<KnownKey> keys, List<Secret> securityCodes, String certificateU
                 keys,
                 candidate -> candidate.verifies(jws.signingInput(request.body()), jws.signature()),
                 "no key signed the JWS over these " + request.body().length + " bytes");
-        PaymentEvent event =
-                Forms.isJson(request) ? notice(request.body()) : payment(Forms.parseUnique(request), request.body());
-        return new VerificationResult.Genuine(List.of(event), "", key.id(), RESPONSES.success());
+        return new VerificationResult.Genuine(read(request), "", key.id(), RESPONSES.success());
+    }
+
+    @Override
+    public List<PaymentEvent> readClaimed(RawRequest request, Instant at)
+            throws VerificationException, UnreadableException {
+        return read(request);
+    }
+
+    private List<PaymentEvent> read(RawRequest request) throws VerificationException, UnreadableException {
+        return List.of(
+                Forms.isJson(request) ? notice(request.body()) : payment(Forms.parseUnique(request), request.body()));
     }
 
     /** The algorithm is what the endpoint expects, never what the header asks for. */

@@ -65,6 +65,12 @@ record TrustPay(List<HmacKey> keys) implements Scheme {
                 List.of(event(notification, request.body())), "", key.id(), RESPONSES.success());
     }
 
+    @Override
+    public List<PaymentEvent> readClaimed(RawRequest request, Instant at)
+            throws VerificationException, UnreadableException {
+        return List.of(event(JsonReader.read(request.body()), request.body()));
+    }
+
     /** Field names are not signed, so a renamed field must not pass as an absent one. */
     private static void checkComplete(JsonValue notification) throws VerificationException {
         for (String path : List.of("CreditDebitIndicator", "Status", "Amount/Currency")) {

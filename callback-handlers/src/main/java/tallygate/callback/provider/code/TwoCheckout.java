@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tallygate.callback.CallbackResponse;
+import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
@@ -88,6 +89,13 @@ record TwoCheckout(List<Secret> secrets) implements Scheme {
                 "",
                 secret.id(),
                 receipt(variant, secret, fields, at));
+    }
+
+    @Override
+    public List<PaymentEvent> readClaimed(RawRequest request, Instant at)
+            throws VerificationException, UnreadableException {
+        return List.of(
+                TwoCheckoutEvents.read(FormFields.decode(request.body(), StandardCharsets.UTF_8), request.body()));
     }
 
     /** Array fields repeat a name that ends in brackets. Any other duplicate is rejected. */

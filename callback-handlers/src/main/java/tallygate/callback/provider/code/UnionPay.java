@@ -125,10 +125,19 @@ record UnionPay(Optional<UnionPayTrust> trust, Secret secureKey, EndpointOptions
                 throw new VerificationException(
                         Reason.ALGORITHM_NOT_ALLOWED, "signMethod is '" + Require.sanitized(method) + "'");
         };
+        return new VerificationResult.Genuine(read(request, signer.hold()), "", signer.id(), RESPONSES.success());
+    }
+
+    @Override
+    public List<PaymentEvent> readClaimed(RawRequest request, Instant at)
+            throws VerificationException, UnreadableException {
+        return read(request, "");
+    }
+
+    private List<PaymentEvent> read(RawRequest request, String hold) throws VerificationException, UnreadableException {
         FormFields fields = FormFields.decodeBy(request.body(), "encoding", StandardCharsets.UTF_8);
         Require.identity("merId", options.merchantIds(), fields.text("merId"));
-        PaymentEvent event = UnionPayEvents.read(fields, content(request.body(), fields), signer.hold());
-        return new VerificationResult.Genuine(List.of(event), "", signer.id(), RESPONSES.success());
+        return List.of(UnionPayEvents.read(fields, content(request.body(), fields), hold));
     }
 
     private UnionPayTrust.Signer byCertificate(FormFields raw, String signature, Optional<Instant> at)

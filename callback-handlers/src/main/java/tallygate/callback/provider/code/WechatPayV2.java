@@ -98,6 +98,17 @@ record WechatPayV2(List<Key> keys, Optional<String> signType, EndpointOptions op
                 : payment(notification, request.body());
     }
 
+    @Override
+    public List<PaymentEvent> readClaimed(RawRequest request, Instant at)
+            throws VerificationException, UnreadableException {
+        XmlElement notification = XmlReader.read(request.body());
+        if (notification.textAt("sign").isEmpty()) {
+            return readRejected(request, at);
+        }
+        checkIdentity(notification);
+        return WechatPayV2Events.payments(notification, request.body());
+    }
+
     /** The API key is the merchant's secret, so it proves a notification whichever app and signature type that names. */
     @Override
     public List<PaymentEvent> readRejected(RawRequest request, Instant at)

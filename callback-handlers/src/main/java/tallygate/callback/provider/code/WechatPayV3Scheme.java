@@ -60,6 +60,14 @@ record WechatPayV3Scheme(
     }
 
     @Override
+    public List<PaymentEvent> readClaimed(RawRequest request, Instant at)
+            throws VerificationException, UnreadableException {
+        return isXml(request) && version2.isPresent()
+                ? version2.get().readClaimed(request, at)
+                : readRejected(request, at);
+    }
+
+    @Override
     public List<PaymentEvent> readRejected(RawRequest request, Instant at)
             throws VerificationException, UnreadableException {
         if (isXml(request)) {

@@ -7,10 +7,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.CallbackMaker.Spoil;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.Finding;
@@ -23,6 +25,9 @@ import tallygate.signature.RawRequest;
 /** Applies common in-transit changes to every provider and checks the diagnosis. */
 @Tag("slow")
 class RejectionDiagnosisTest {
+    /** NewebPay encrypts with its signing key, and at Payfast only a passphrase makes a notification money. */
+    private static final Set<String> NEED_THEIR_KEY = Set.of("newebpay", "payfast");
+
     static Stream<SampleEndpoint> signed() {
         return ConformanceTest.signed();
     }
@@ -54,6 +59,26 @@ class RejectionDiagnosisTest {
         assertThat(findings).extracting(Finding::cause).containsAnyOf(Cause.NO_KEY_FITS, Cause.WRONG_KEY);
         assertThat(secrets(endpoint.credentials()))
                 .noneMatch(secret -> findings.toString().contains(secret));
+    }
+
+    @ParameterizedTest
+    @MethodSource("signed")
+    void aRequestUnderAWrongKeyStillNamesItsMoney(SampleEndpoint endpoint) {
+        ProviderFixture fixture = ProviderFixture.of(endpoint);
+        RawRequest forged = fixture.maker().forged(ProviderFixture.EVENT, ProviderFixture.URL, ProviderFixture.NOW);
+        List<String> genuine = money(((VerificationResult.Genuine) fixture.judge(fixture.request())).events());
+
+        assertThat(money(fixture.provider().readClaimed(fixture.request(), ProviderFixture.NOW)))
+                .isEqualTo(genuine);
+        assertThat(money(fixture.provider().readClaimed(forged, ProviderFixture.NOW)))
+                .isEqualTo(NEED_THEIR_KEY.contains(endpoint.provider()) ? List.of() : genuine);
+    }
+
+    private static List<String> money(List<PaymentEvent> events) {
+        return events.stream()
+                .flatMap(event -> event.effect().stream()
+                        .map(effect -> effect.key() + " " + event.bizId() + " " + event.amountMinor()))
+                .toList();
     }
 
     private static List<String> secrets(Credentials credentials) {

@@ -23,6 +23,7 @@ import tallygate.gateway.task.intake.RejectedRequest;
 import tallygate.gateway.task.intake.RejectedSql;
 import tallygate.gateway.task.intake.RejectedStore;
 import tallygate.gateway.task.intake.Rejection;
+import tallygate.signature.Reason;
 
 /**
  * Lists the payments and refunds whose webhook was rejected, as under a wrong key, so that an operator sees the money
@@ -66,8 +67,13 @@ public final class RejectedPayments {
             "SELECT 1 FROM rejected_callback WHERE claim IN (" + UNREAD + ", " + LIKELY + ") LIMIT 1";
     private static final String NEXT =
             "SELECT id FROM rejected_callback WHERE claim = " + UNREAD + " ORDER BY id LIMIT " + PAGE;
+
+    /** Also takes the requests that could not be read, since another key may decrypt them. */
     private static final String READ_AGAIN =
-            "UPDATE rejected_callback SET claim = " + UNREAD + " WHERE claim = " + DOUBTFUL;
+            """
+            UPDATE rejected_callback SET claim = %d
+             WHERE claim = %d OR claim = %d AND effect_key IS NULL AND reason IN ('%s', '%s')
+            """.formatted(UNREAD, DOUBTFUL, ENDED, Reason.DECRYPT_FAILED.code(), Reason.SIGNATURE_MISMATCH.code());
 
     private static final String STORE_CLAIM = """
         UPDATE rejected_callback SET claim = ?, source = ?, event_id = ?, effect_key = ?, order_id = ?, delta_minor = ?, currency = ?
@@ -197,7 +203,7 @@ public final class RejectedPayments {
         Optional<PaymentEvent> claimed;
         boolean isGenuine;
         try {
-            claimed = endpoint.bound().readProven(rejection.request()).stream()
+            claimed = endpoint.bound().readClaimed(rejection.request(), rejection.arrivedAt()).stream()
                     .filter(event -> event.effect()
                             .filter(effect -> sign(endpoint, effect.key()) != 0)
                             .isPresent())

@@ -123,6 +123,22 @@ class RejectedWebhooksFlowTest {
     }
 
     @Test
+    void aPaymentThatCouldNotBeDecryptedIsListedOnceTheKeyIsRight() throws Exception {
+        start("wechatpay-v3");
+        String right = config();
+        gateway.reload(right.replaceFirst("api-v3-key: [^,]+", "api-v3-key: " + "x".repeat(32)));
+        assertThat(send(paid("A"), Map.of())).isGreaterThanOrEqualTo(400);
+        gateway.advance(ofSeconds(20));
+        assertThat(gateway.get("/api/v1/rejected/payments").body()).doesNotContain("orderId");
+
+        gateway.reload(right);
+        sendWithNewKey(paid("B"));
+        gateway.advance(ofSeconds(20));
+
+        assertThat(gateway.get("/api/v1/rejected/payments").body()).contains("\"orderId\":\"A\"", "\"orderId\":\"B\"");
+    }
+
+    @Test
     void aRejectedRetryKeepsTheWarningOpenButOpensNone() throws Exception {
         start("wechatpay-v3");
         List<String> bodies = List.of(paid("A"), paid("B"), paid("C"));
