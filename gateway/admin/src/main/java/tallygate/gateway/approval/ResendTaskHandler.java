@@ -34,7 +34,7 @@ final class ResendTaskHandler extends ActionHandler<ResendTask> {
                             + " correct the shop by hand instead");
         }
         if (isForged(session, action.task())) {
-            throw refused(action.task(), "arrived under a revoked key and was voided; undo the void if it is real");
+            throw refused(action.task(), "arrived after a key had leaked, and was voided; undo the void if it is real");
         }
         Sentence summary = Sentence.of("effect.resend", action.task())
                 .append(TaskAmounts.summary(session, List.of(action.task())));

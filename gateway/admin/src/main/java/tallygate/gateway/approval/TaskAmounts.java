@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.callback.EffectKind;
 import tallygate.callback.Sentence;
 import tallygate.gateway.encryption.PaymentColumns;
 import tallygate.gateway.jdbc.Batches;
@@ -15,6 +16,7 @@ import tallygate.gateway.jdbc.MultiRowSql;
 import tallygate.gateway.jdbc.TextColumns;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Money;
+import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskId;
 
 /** Tells an approver the amounts and orders that a request is about. */
@@ -22,8 +24,8 @@ final class TaskAmounts {
     private static final int ORDERS_MAX = 3;
     private static final int ORDER_LENGTH_MAX = 100;
     private static final MultiRowSql STATED = MultiRowSql.of(
-            "SELECT biz_id, amount_minor, currency, payment_flags, payment_facts FROM async_task WHERE id IN ((…)) AND"
-                    + " amount_minor IS NOT NULL",
+            "SELECT biz_id, effect_key, amount_minor, currency, payment_flags, payment_facts FROM async_task WHERE id"
+                    + " IN ((…)) AND amount_minor IS NOT NULL",
             "?");
 
     private TaskAmounts() {}
@@ -39,9 +41,13 @@ final class TaskAmounts {
         Set<String> movements = new HashSet<>();
         Batches.forEach(session, STATED, tasks, row -> {
             String effect = PaymentColumns.read(row).ledger().effect();
-            if (effect.isEmpty() || movements.add(effect)) {
+            // A reversal names the movement that it undoes, so only its own key has its direction.
+            boolean goesOut = EffectKeys.kind(row.text("effect_key"))
+                            .map(EffectKind::sign)
+                            .orElseGet(() -> EffectKey.parse(effect).sign())
+                    < 0;
+            if (effect.isEmpty() || movements.add(goesOut + " " + effect)) {
                 long minor = row.getLong("amount_minor");
-                boolean goesOut = EffectKey.parse(effect).sign() < 0;
                 (goesOut ? out : in).add(new Money(goesOut ? -minor : minor, row.getString("currency")));
             }
             orders.add(row.text("biz_id"));

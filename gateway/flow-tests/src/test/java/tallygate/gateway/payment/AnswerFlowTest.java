@@ -343,7 +343,7 @@ class AnswerFlowTest {
         assertThat(gateway.command("status").out()).contains("may be forged");
         assertThat(Console.text(console.get("/tasks?status=held").body())).doesNotContainPattern("in \\d+ d");
         assertThat(Console.text(console.get("/tasks/" + carrier).body()))
-                .contains("under a revoked key", "Release")
+                .contains("had leaked", "Release")
                 .doesNotContain("Resend");
 
         shop.approved((verdict + " " + carrier).split(" "));
@@ -371,6 +371,20 @@ class AnswerFlowTest {
     }
 
     @Test
+    void aDayCountsALateWebhookWhileAnotherRowIsOpen() throws Exception {
+        start("");
+        reconcile("A 45.00", "B 10.00");
+        shop.intent("A", 4500);
+        gateway.advance(ofMinutes(3));
+
+        assertThat(gateway.column(
+                        "SELECT body FROM completeness_certificate ORDER BY confirmed_at DESC, id DESC LIMIT 1"))
+                .singleElement()
+                .asString()
+                .contains("we booked EUR 45.00");
+    }
+
+    @Test
     void anApproverIsToldThatAResentPaymentWasVoided() throws Exception {
         startWithApprovals();
         shop.intent("A", 5000);
@@ -379,6 +393,10 @@ class AnswerFlowTest {
         shop.approved("ledger", "void", shop.task("intent_A"));
 
         assertThat(shop.approved("deliveries", "resend", shop.task("intent_A"))).contains("was voided");
+        String reversal = gateway.column("SELECT id FROM async_task WHERE event_type = 'tallygate.correction'")
+                .getFirst();
+        assertThat(shop.approved("deliveries", "resend", reversal))
+                .contains("Amount: " + new Money(-5000, "EUR").text());
     }
 
     @Test

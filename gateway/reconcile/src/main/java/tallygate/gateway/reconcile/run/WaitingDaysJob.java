@@ -27,8 +27,8 @@ import tallygate.gateway.runtime.NextRun;
  * Reconciles a day again when its result may have changed, so that nobody has to start that run. A run leaves a
  * <em>certificate</em>, which says whether the day is complete.
  *
- * <p>An incomplete day is run again once the deliveries or late webhooks that it waited for are done, an operator has
- * accepted one of its discrepancies, or the order of a discrepancy has changed. Any day is run again if its ledger has
+ * <p>An incomplete day is run again once the deliveries or late webhooks that it waited for are done, one of its
+ * discrepancies is resolved, or the order of a discrepancy has changed. Any day is run again if its ledger has
  * changed, such as by a void.
  */
 public final class WaitingDaysJob {

@@ -137,12 +137,10 @@ public final class ReportStore {
         SELECT d.source, d.bill_day, MAX(d.updated_at), TRUE
           FROM (%2$s) l
           STRAIGHT_JOIN discrepancy d FORCE INDEX (k_day) ON d.bill_day = l.bill_day AND d.source = l.source
-         WHERE d.updated_at > GREATEST(l.confirmed_at, UTC_TIMESTAMP(3) - INTERVAL 1 DAY) %3$s
+         WHERE d.updated_at > GREATEST(l.confirmed_at, UTC_TIMESTAMP(3) - INTERVAL 1 DAY) AND d.status = {discrepancy.resolved}
          GROUP BY d.source, d.bill_day
         """.formatted(
-                    "(t.status IN ({task.success}, {task.compensated}) OR t.attempts = 0)",
-                    INCOMPLETE.replace("c.body, ", ""),
-                    IS_ACCEPTED);
+            "(t.status IN ({task.success}, {task.compensated}) OR t.attempts = 0)", INCOMPLETE.replace("c.body, ", ""));
 
     /** A day may lie 14 hours either side of UTC. */
     private static final String WITH_LATE_ENTRIES = """
@@ -519,7 +517,7 @@ public final class ReportStore {
 
     /**
      * The days with an open discrepancy whose movement or order has changed since a run last found it, and the
-     * incomplete days of which a person has lately accepted one.
+     * incomplete days of which one has lately been resolved.
      */
     public List<ChangedDay> changedDays() {
         return transactor.list("changed days", ReportStore::changedDay, CHANGED_DAYS);
