@@ -94,11 +94,14 @@ public final class RejectedPayments {
     private static final String STORED =
             "SELECT id FROM rejected_callback r WHERE claim = " + LIKELY + " AND " + IS_STORED + " LIMIT " + LISTED_MAX;
 
+    /** Leaves out what an operator has said that the shop has, for as long as that answer stands. */
     private static final String MISSING = """
         SELECT MAX(id) AS id, MIN(arrived_at) AS arrived_at, MAX(endpoint) AS endpoint, MAX(order_id) AS order_id,
                MAX(delta_minor) AS delta_minor, MAX(currency) AS currency
           FROM rejected_callback r
          WHERE %s AND keep_until > UTC_TIMESTAMP(3) AND NOT %s
+           AND NOT EXISTS (SELECT 1 FROM hand_booking h WHERE h.order_id = r.order_id AND h.state <> 'WITHDRAWN'
+                              AND CONCAT(h.account, ':', CAST(h.kind AS BINARY), ':', h.reference) = r.effect_key)
          GROUP BY effect_key ORDER BY 1 DESC LIMIT %d
         """;
 

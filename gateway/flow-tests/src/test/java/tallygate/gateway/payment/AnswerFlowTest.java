@@ -384,6 +384,45 @@ class AnswerFlowTest {
                 .contains("we booked EUR 45.00");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 0", "0, 2", "1, 0", "1, 2"})
+    void aDayStopsWaitingOnceARecoveredPaymentIsDelivered(int daysAgo, int otherOpenRows) throws Exception {
+        start("");
+        day = LocalDate.ofInstant(gateway.now(), ZoneOffset.UTC).plusDays(1);
+        gateway.skip(Duration.between(
+                gateway.now(), day.plusDays(daysAgo).atTime(20, 0).toInstant(ZoneOffset.UTC)));
+        reconcile(List.of("B 10.00", "C 20.00", "A 45.00")
+                .subList(2 - otherOpenRows, 3)
+                .toArray(String[]::new));
+        press(
+                "/discrepancies/" + gateway.number("SELECT id FROM discrepancy WHERE biz_id = 'A'"),
+                "The shop lacks this: deliver it");
+        gateway.advance(ofMinutes(3));
+
+        assertThat(received()).isEqualTo(Map.of("A", 4500L));
+        assertThat(gateway.column(
+                        "SELECT body FROM completeness_certificate ORDER BY confirmed_at DESC, id DESC LIMIT 1"))
+                .singleElement()
+                .asString()
+                .doesNotContain("reconcile again", "have not finished");
+    }
+
+    @Test
+    void aRejectedPaymentIsNotMissingWhileTheShopIsSaidToHaveIt() throws Exception {
+        start("");
+        gateway.stripe(gateway.node(), "shop", gateway.payment("A", 4500), "whsec_b3RoZXI=");
+        reconcile("A 45.00");
+        gateway.advance(ofSeconds(20));
+        assertThat(gateway.get("/api/v1/rejected/payments").body()).contains("\"A\"");
+
+        press(page("callback-missing"), "The shop has this payment");
+        gateway.advance(ofSeconds(20));
+        assertThat(gateway.get("/api/v1/rejected/payments").body()).doesNotContain("\"A\"");
+
+        press(page("callback-missing"), "The shop does not have it after all");
+        assertThat(gateway.get("/api/v1/rejected/payments").body()).contains("\"A\"");
+    }
+
     @Test
     void anApproverIsToldThatAResentPaymentWasVoided() throws Exception {
         startWithApprovals();

@@ -36,6 +36,9 @@ public final class WaitingDaysJob {
 
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
 
+    /** A day that has not ended changes with every webhook, so it is run again at most this often. */
+    private static final Duration PARTIAL_DAY_PAUSE = Duration.ofSeconds(45);
+
     private static final Duration LOOK_INTERVAL = Duration.ofMinutes(2);
 
     private final Reconciliation.Stores stores;
@@ -65,12 +68,12 @@ public final class WaitingDaysJob {
         Instant now = clock.instant();
         nextChecks.values().removeIf(now::isAfter);
         for (StoredCertificate last : stores.reports().incompleteCertificates()) {
-            long waited = Duration.between(last.confirmedAt(), now).toSeconds();
-            Instant next = now.plusSeconds(Math.clamp(waited / 4, 1, LONGEST_PAUSE.toSeconds()));
+            Duration waited = Duration.between(last.confirmedAt(), now);
+            Instant next = now.plusSeconds(Math.clamp(waited.toSeconds() / 4, 1, LONGEST_PAUSE.toSeconds()));
             Optional<Account> account = accounts.apply(last.source());
             if (nextChecks.putIfAbsent(last.digest(), next) == null
                     && account.isPresent()
-                    && mayBeComplete(account.get(), last)) {
+                    && mayHaveImproved(account.get(), last, waited)) {
                 reconciliation.run(account.get(), last.day(), false);
                 return NextRun.NOW;
             }
@@ -94,7 +97,7 @@ public final class WaitingDaysJob {
                     && account.isPresent()
                     && (changed.contains(day) || isBookedSinceRun(account.get(), day.day()))
                     && !stores.statements().files(day.source(), day.day()).isEmpty()
-                    && !(day.lacksMoney() && hasRecovered(day))) {
+                    && !(day.lacksMoney() && hasReachedLimit(account.get(), day.day()))) {
                 reconciliation.run(account.get(), day.day(), false);
             }
         }
@@ -109,35 +112,43 @@ public final class WaitingDaysJob {
     }
 
     /**
-     * Whether the day's last run has recovered rows. It may have stopped at the limit {@code recover-max}, which an
-     * automatic run would defeat by recovering as many again.
+     * Whether the day's last run has recovered as many rows as {@code recover-max} allows. An automatic run would defeat
+     * that limit by recovering as many again.
      */
-    private boolean hasRecovered(ReportStore.ChangedDay day) {
-        return stores.statements().certificates(day.day()).stream()
-                .filter(last -> last.source().equals(day.source()))
-                .anyMatch(last -> CompletenessCertificate.parse(last.body())
+    private boolean hasReachedLimit(Account account, LocalDate day) {
+        long recovered = stores.statements().certificates(day).stream()
+                .filter(last -> last.source().equals(account.source()))
+                .flatMap(last -> CompletenessCertificate.parse(last.body())
                         .at("/statement/rows")
-                        .findValuesAsText("verdict")
-                        .contains("recovered"));
+                        .valueStream())
+                .filter(rows -> rows.path("verdict").asText().equals("recovered"))
+                .mapToLong(rows -> rows.path("count").asLong())
+                .sum();
+        return recovered > 0 && recovered >= account.rules().recoveredMax();
     }
 
     /**
-     * Whether another run could complete the day. That needs a full statement, no unfinished task of the endpoint, and
-     * at least as many tasks finished since the certificate as there are open discrepancies.
+     * Whether another run would have a better result. The endpoint must have no unfinished task of the day. Then either
+     * a row has waited for its delivery, or the day may now be complete: it has a full statement, and at least as many
+     * tasks have finished since the certificate as there are open discrepancies.
      */
-    private boolean mayBeComplete(Account account, StoredCertificate last) {
+    private boolean mayHaveImproved(Account account, StoredCertificate last, Duration waited) {
         LocalDate day = last.day();
-        if (account.endpoints().stream().noneMatch(target -> target.endpoint().equals(last.endpoint()))
-                || !StatementStore.StoredFile.listEverything(stores.statements().files(last.source(), day))) {
-            return false;
-        }
         JsonNode then = CompletenessCertificate.parse(last.body());
         List<String> results = then.at("/statement/rows").findValuesAsText("verdict");
+        boolean hasWaitingRows = results.contains("recovered") || results.contains("task-open");
+        boolean isWorthALook =
+                StatementStore.StoredFile.listEverything(stores.statements().files(last.source(), day))
+                        || (hasWaitingRows && waited.compareTo(PARTIAL_DAY_PAUSE) >= 0);
+        if (!isWorthALook
+                || account.endpoints().stream()
+                        .noneMatch(target -> target.endpoint().equals(last.endpoint()))) {
+            return false;
+        }
         long open = stores.reports()
                 .openDiscrepancies(last.source(), Period.of(day))
                 .getOrDefault(day, 0L);
-        if (open > 0 && results.contains("recovered")) {
-            // The run may have stopped at recover-max, and another would recover as many again.
+        if (open > 0 && hasReachedLimit(account, day)) {
             return false;
         }
         Map<String, Long> tasks = stores.statements().dayTotals(last.source(), day, account.day(day)).tasks().stream()
@@ -155,8 +166,7 @@ public final class WaitingDaysJob {
                         .sum());
         // A delivery can finish during a run, after its row was matched. A second run with the same result rules that
         // out.
-        boolean mayHaveRaced = last.madeAt().equals(last.confirmedAt())
-                && (results.contains("recovered") || results.contains("task-open"));
-        return finished >= open && (finished > 0 || mayHaveRaced);
+        boolean mayHaveRaced = last.madeAt().equals(last.confirmedAt());
+        return hasWaitingRows ? finished > 0 || mayHaveRaced : finished > 0 && finished >= open;
     }
 }
