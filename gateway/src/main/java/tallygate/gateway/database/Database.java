@@ -184,7 +184,7 @@ public class Database implements AutoCloseable {
     }
 
     public RejectedPayments rejectedPayments() {
-        return new RejectedPayments(pool, rejected());
+        return new RejectedPayments(pool, rejected(), LedgerHooks.IS_REJECTED_BUT_IN_SHOP);
     }
 
     public ShopReasons reasons() {

@@ -94,20 +94,14 @@ public final class RejectedPayments {
     private static final String STORED =
             "SELECT id FROM rejected_callback r WHERE claim = " + LIKELY + " AND " + IS_STORED + " LIMIT " + LISTED_MAX;
 
-    /** Leaves out what an operator has said that the shop has, for as long as that answer stands. */
     private static final String MISSING = """
         SELECT MAX(id) AS id, MIN(arrived_at) AS arrived_at, MAX(endpoint) AS endpoint, MAX(order_id) AS order_id,
                MAX(delta_minor) AS delta_minor, MAX(currency) AS currency
           FROM rejected_callback r
-         WHERE %s AND keep_until > UTC_TIMESTAMP(3) AND NOT %s
-           AND NOT EXISTS (SELECT 1 FROM hand_booking h WHERE h.order_id = r.order_id AND h.state <> 'WITHDRAWN'
-                              AND CONCAT(h.account, ':', CAST(h.kind AS BINARY), ':', h.reference) = r.effect_key)
+         WHERE %s AND keep_until > UTC_TIMESTAMP(3) AND NOT %s AND NOT %s
+
          GROUP BY effect_key ORDER BY 1 DESC LIMIT %d
         """;
-
-    private static final String ALL_MISSING = MISSING.formatted("claim = " + LIKELY, IS_STORED, LISTED_MAX);
-    private static final String MISSING_OF_ORDER =
-            MISSING.formatted("order_id = ? AND claim IN (" + DOUBTFUL + ", " + LIKELY + ")", IS_STORED, 10);
 
     private static final String EFFECT = "SELECT effect_key FROM rejected_callback WHERE id = ? AND claim > " + ENDED;
     private static final String DISMISS =
@@ -117,22 +111,28 @@ public final class RejectedPayments {
 
     private final Transactor database;
     private final RejectedStore requests;
+    private final String allMissing;
+    private final String missingOfOrder;
 
-    public RejectedPayments(Transactor database, RejectedStore requests) {
+    /** @param isInShop the ledger's SQL condition that an operator has booked the money of row {@code r} by hand */
+    public RejectedPayments(Transactor database, RejectedStore requests, String isInShop) {
+        this.allMissing = MISSING.formatted("claim = " + LIKELY, IS_STORED, isInShop, LISTED_MAX);
+        this.missingOfOrder = MISSING.formatted(
+                "order_id = ? AND claim IN (" + DOUBTFUL + ", " + LIKELY + ")", IS_STORED, isInShop, 10);
         this.database = database;
         this.requests = requests;
     }
 
     /** Newest first, and at most 1,000. */
     public List<Missing> missing() {
-        return database.list("list rejected payments", RejectedPayments::missing, ALL_MISSING);
+        return database.list("list rejected payments", RejectedPayments::missing, allMissing);
     }
 
     /** The missing movements of one order, including doubtful ones, which are probably forged. */
     public List<Missing> missingOf(String order) {
         return order.isEmpty()
                 ? List.of()
-                : database.list("find rejected payments", RejectedPayments::missing, MISSING_OF_ORDER, (Object)
+                : database.list("find rejected payments", RejectedPayments::missing, missingOfOrder, (Object)
                         IdColumns.column(order));
     }
 

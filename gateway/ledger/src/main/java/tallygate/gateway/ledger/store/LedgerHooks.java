@@ -14,6 +14,12 @@ import tallygate.gateway.task.TaskStatus;
 
 /** What the ledger adds to transactions of the core, which cannot call it directly. */
 public final class LedgerHooks {
+    /** Whether an operator's answer stands that the shop has the money of {@code r}, a rejected request. */
+    public static final String IS_REJECTED_BUT_IN_SHOP = """
+        EXISTS (SELECT 1 FROM hand_booking h WHERE h.order_id = r.order_id AND h.state <> 'WITHDRAWN'
+                   AND CONCAT(h.account, ':', CAST(h.kind AS BINARY), ':', h.reference) = r.effect_key)
+        """;
+
     private LedgerHooks() {}
 
     /** Refuses to release a task whose question about a hand booking is open. Returns whether a revoked key may have signed it. */
