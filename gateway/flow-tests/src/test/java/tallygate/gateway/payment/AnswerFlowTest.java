@@ -404,7 +404,7 @@ class AnswerFlowTest {
                         "SELECT body FROM completeness_certificate ORDER BY confirmed_at DESC, id DESC LIMIT 1"))
                 .singleElement()
                 .asString()
-                .doesNotContain("reconcile again", "have not finished");
+                .doesNotContain("waiting for its delivery", "have not finished");
     }
 
     @Test

@@ -347,10 +347,10 @@ class IncidentFlowTest {
         pass(4);
         assertThat(gateway.get("/alerts").body())
                 .containsPattern(
-                        "(?s)Ended incidents.*is down \\(when most orders waited: 4 orders, EUR 180.00\\).*Cause: HTTP"
+                        "(?s)Ended incidents.*is down \\(waiting at one time: 4 orders, EUR 180.00\\).*Cause: HTTP"
                                 + " 500.*Sent to: ops at");
         assertThat(gateway.get("/lanes/orders").body())
-                .contains("is down (when most orders waited: 4 orders, EUR 180.00)", "/alerts#incident-");
+                .contains("is down (waiting at one time: 4 orders, EUR 180.00)", "/alerts#incident-");
         assertThat(gateway.get("/api/v1/lanes/orders/history").json().path("marks"))
                 .hasSize(1);
         assertThat(gateway.get("/api/v1/incidents").json().path("items"))
