@@ -616,6 +616,12 @@ class MonthCloseFlowTest {
                 .containsPattern(rowOf(day(-1)) + "before the opening")
                 .containsPattern(rowOf(first) + "not reconciled");
 
+        assertThat(gateway.post("/api/v1/statements/shop/" + day(-2) + "/run", "{}")
+                        .status())
+                .isBetween(200, 202);
+        gateway.advance(Duration.ofSeconds(5));
+        assertThat(gateway.get("/books").body()).containsPattern(rowOf(day(-2)) + "before the opening");
+
         pay("LATE", 900, "eur", -1);
 
         assertThat(gateway.get("/books").body()).containsPattern(rowOf(day(-1)) + "not reconciled");

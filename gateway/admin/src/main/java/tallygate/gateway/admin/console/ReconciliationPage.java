@@ -138,13 +138,16 @@ public final class ReconciliationPage {
     }
 
     /**
-     * A day is complete only if every account has a complete certificate for it. An account without a certificate
-     * counts against the day, unless the day is before that account's opening.
+     * A day is complete only if every account has a complete certificate for it. An account does not count at all
+     * on a day before its opening, even if that day was reconciled.
      *
      * @param beforeOpening by account, the shown days that are before its opening
      */
     private Row row(PageContext context, LocalDate day, Map<String, List<LocalDate>> beforeOpening) {
         Map<String, Boolean> certified = statements.certificates(day).stream()
+                .filter(certificate -> !beforeOpening
+                        .getOrDefault(certificate.source(), List.of())
+                        .contains(day))
                 .collect(Collectors.toMap(
                         StoredCertificate::source,
                         certificate -> certificate.isComplete() && isStillComplete(certificate),
