@@ -351,6 +351,19 @@ class MonthCloseFlowTest {
         assertThat(gateway.receiver().orders("/orders")).hasSize(1);
     }
 
+    @Test
+    void aFileOfSeveralDaysRecoversNoMoreThanTheLimit() throws Exception {
+        gateway.reload(CONFIG.formatted("", "recover: statement, recover-max: 3"));
+        var file = new StringBuilder(ACTIVITY);
+        for (int i = 0; i < 6; i++) {
+            file.append(charge("A" + i, 45, "45.00,eur", i < 2 ? 0 : 1));
+        }
+        upload("activity", file.toString());
+        gateway.advance(Duration.ofMinutes(5));
+
+        assertThat(gateway.receiver().orders("/orders")).hasSize(3);
+    }
+
     private SteppedGateway.Response remove(String content, String more) {
         return gateway.post(
                 "/api/v1/statement-files/shop/" + HexFormat.of().formatHex(HashAlgorithm.SHA256.of(content))

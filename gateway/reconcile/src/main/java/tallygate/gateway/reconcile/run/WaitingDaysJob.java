@@ -97,7 +97,7 @@ public final class WaitingDaysJob {
                     && account.isPresent()
                     && (changed.contains(day) || isBookedSinceRun(account.get(), day.day()))
                     && !stores.statements().files(day.source(), day.day()).isEmpty()
-                    && !(day.lacksMoney() && hasReachedLimit(account.get(), day.day()))) {
+                    && !(day.lacksMoney() && mayHaveReachedLimit(account.get(), day.day()))) {
                 reconciliation.run(account.get(), day.day(), false);
             }
         }
@@ -112,10 +112,10 @@ public final class WaitingDaysJob {
     }
 
     /**
-     * Whether the day's last run has recovered as many rows as {@code recover-max} allows. An automatic run would defeat
-     * that limit by recovering as many again.
+     * Whether the day's last run may have stopped at {@code recover-max}, which an automatic run would defeat by
+     * recovering as many again. That run may have covered other days too, so the rows that it left open count as well.
      */
-    private boolean hasReachedLimit(Account account, LocalDate day) {
+    private boolean mayHaveReachedLimit(Account account, LocalDate day) {
         long recovered = stores.statements().certificates(day).stream()
                 .filter(last -> last.source().equals(account.source()))
                 .flatMap(last -> CompletenessCertificate.parse(last.body())
@@ -124,7 +124,14 @@ public final class WaitingDaysJob {
                 .filter(rows -> rows.path("verdict").asText().equals("recovered"))
                 .mapToLong(rows -> rows.path("count").asLong())
                 .sum();
-        return recovered > 0 && recovered >= account.rules().recoveredMax();
+        long open = openDiscrepancies(account, day);
+        return recovered > 0 && open > 0 && recovered + open > account.rules().recoveredMax();
+    }
+
+    private long openDiscrepancies(Account account, LocalDate day) {
+        return stores.reports()
+                .openDiscrepancies(account.source(), Period.of(day))
+                .getOrDefault(day, 0L);
     }
 
     /**
@@ -145,10 +152,7 @@ public final class WaitingDaysJob {
                         .noneMatch(target -> target.endpoint().equals(last.endpoint()))) {
             return false;
         }
-        long open = stores.reports()
-                .openDiscrepancies(last.source(), Period.of(day))
-                .getOrDefault(day, 0L);
-        if (open > 0 && hasReachedLimit(account, day)) {
+        if (mayHaveReachedLimit(account, day)) {
             return false;
         }
         Map<String, Long> tasks = stores.statements().dayTotals(last.source(), day, account.day(day)).tasks().stream()
@@ -167,6 +171,8 @@ public final class WaitingDaysJob {
         // A delivery can finish during a run, after its row was matched. A second run with the same result rules that
         // out.
         boolean mayHaveRaced = last.madeAt().equals(last.confirmedAt());
-        return hasWaitingRows ? finished > 0 || mayHaveRaced : finished > 0 && finished >= open;
+        return hasWaitingRows
+                ? finished > 0 || mayHaveRaced
+                : finished > 0 && finished >= openDiscrepancies(account, day);
     }
 }
