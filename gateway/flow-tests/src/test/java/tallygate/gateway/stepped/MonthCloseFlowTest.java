@@ -351,11 +351,12 @@ class MonthCloseFlowTest {
         assertThat(gateway.receiver().orders("/orders")).hasSize(1);
     }
 
-    @Test
-    void aFileOfSeveralDaysRecoversNoMoreThanTheLimit() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {4, 6})
+    void aFileOfSeveralDaysRecoversNoMoreThanTheLimit(int rows) throws Exception {
         gateway.reload(CONFIG.formatted("", "recover: statement, recover-max: 3"));
         var file = new StringBuilder(ACTIVITY);
-        for (int i = 0; i < 6; i++) {
+        for (int i = 0; i < rows; i++) {
             file.append(charge("A" + i, 45, "45.00,eur", i < 2 ? 0 : 1));
         }
         upload("activity", file.toString());

@@ -114,6 +114,7 @@ public final class WaitingDaysJob {
     /**
      * Whether the day's last run may have stopped at {@code recover-max}, which an automatic run would defeat by
      * recovering as many again. That run may have covered other days too, so the rows that it left open count as well.
+     * Where the statement alone is trusted, a single open row is enough.
      */
     private boolean mayHaveReachedLimit(Account account, LocalDate day) {
         long recovered = stores.statements().certificates(day).stream()
@@ -125,7 +126,10 @@ public final class WaitingDaysJob {
                 .mapToLong(rows -> rows.path("count").asLong())
                 .sum();
         long open = openDiscrepancies(account, day);
-        return recovered > 0 && open > 0 && recovered + open > account.rules().recoveredMax();
+        boolean trustsStatement = account.rules().recoveryMode() == Account.RecoveryMode.STATEMENT;
+        return recovered > 0
+                && open > 0
+                && (trustsStatement || recovered + open > account.rules().recoveredMax());
     }
 
     private long openDiscrepancies(Account account, LocalDate day) {
