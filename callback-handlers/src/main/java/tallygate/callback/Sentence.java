@@ -111,6 +111,11 @@ public record Sentence(String key, String text, List<Sentence> arguments, Cause 
         return causes().anyMatch(wanted::equals);
     }
 
+    /** Whether it, or a sentence that it quotes, has this key. */
+    public boolean contains(String partKey) {
+        return key.equals(partKey) || arguments.stream().anyMatch(argument -> argument.contains(partKey));
+    }
+
     /** Its own cause, and then those of the sentences that it quotes. */
     public Stream<Cause> causes() {
         return Stream.concat(Stream.of(cause), arguments.stream().flatMap(Sentence::causes))

@@ -349,7 +349,7 @@ public final class AdminModule {
                         timeline)
                 .routes());
         routes.addAll(jobs().routes());
-        routes.addAll(new PrivacyApi(approvals(), database.revocations(), database.vault()).routes());
+        routes.addAll(new PrivacyApi(approvals(), database.revocations(), database.vault(), endpoints).routes());
         routes.addAll(new ConflictsApi(database.operations()).routes());
         StatementService statements = reconciliation.statementService();
         var discrepancies =
@@ -463,7 +463,8 @@ public final class AdminModule {
         routes.addAll(new UserPages(views, accounts()).routes());
         routes.addAll(new ApprovalPages(views, approvals()).routes());
         routes.addAll(
-                new PrivacyPages(views, operations, approvals(), database.revocations(), database.vault()).routes());
+                new PrivacyPages(views, operations, approvals(), database.revocations(), database.vault(), endpoints)
+                        .routes());
 
         // Merchant API and reconciliation
         var submissions = new TaskSubmissionService(

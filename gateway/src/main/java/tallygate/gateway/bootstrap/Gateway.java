@@ -276,7 +276,8 @@ public final class Gateway {
                 runtime.clock());
         alerts.open(
                 stores, lease.incarnation(), intakeAlerts, this::currentConfig, () -> isServing() && !restore.isOn());
-        jobs.start(lease.incarnation(), () -> isLoadingHistory, started::releaseQueued);
+        jobs.start(lease.incarnation(), () -> isLoadingHistory);
+        jobs.startRevocations(intake::table, started::releaseQueued);
         jobs.start(stores.approvals(true, EndpointFactory.adjustments(this::currentConfig, node::newId)));
         var urlChecks = new PublicUrlModule(
                 stores.publicUrls(),

@@ -159,7 +159,7 @@ public final class MySqlApprovalStore implements ApprovalStore {
         String checked = OperatorAction.checkedReason(reason);
         return transactor.transaction("request approval", session -> {
             long id = store(session, handlerOf(action), action, actor, checked);
-            if (!isRequired && decide(session, id, true, actor, "approvals are switched off") != Outcome.DONE) {
+            if (!isRequired && decide(session, id, true, actor, Approval.SWITCHED_OFF) != Outcome.DONE) {
                 throw new StoreException(
                         StoreException.Kind.REFUSED,
                         "Nothing was done: the task has changed, or its payload is gone or still needed by another"

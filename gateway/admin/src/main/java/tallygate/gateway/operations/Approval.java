@@ -26,6 +26,9 @@ public record Approval(
         Instant expiresAt,
         Optional<Decided> decided,
         String note) {
+    /** The stored note of a request that took effect without a second person. */
+    public static final String SWITCHED_OFF = "approvals are switched off";
+
     public Approval {
         approvers = List.copyOf(approvers);
         tasks = List.copyOf(tasks);

@@ -4,8 +4,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditSql;
 import tallygate.gateway.jdbc.Batches;
@@ -77,7 +79,7 @@ public final class RevocationStore {
     private static final String CURSORS =
             "SELECT endpoint, last_id, created_at FROM key_revocation WHERE status = {revocation.running}";
 
-    private static final String ENDPOINTS = "SELECT DISTINCT endpoint FROM key_revocation";
+    private static final String KEYS = "SELECT DISTINCT endpoint, key_id FROM key_revocation";
 
     private static final int SUSPECTS_MAX = 10_000;
 
@@ -142,9 +144,13 @@ public final class RevocationStore {
                                 row.instant("created_at"))));
     }
 
-    /** The endpoints that have had a revocation. */
-    List<String> endpoints() {
-        return transactor.list("find revocations", row -> row.getString("endpoint"), ENDPOINTS);
+    /** The names of the revoked keys, by endpoint. */
+    Map<String, List<String>> revokedKeys() {
+        return transactor
+                .list("find revocations", row -> Map.entry(row.getString("endpoint"), row.getString("key_id")), KEYS)
+                .stream()
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
     }
 
     /** Empty if the endpoint has had no revocation. */

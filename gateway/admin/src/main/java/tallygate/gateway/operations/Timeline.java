@@ -26,6 +26,8 @@ import tallygate.gateway.task.work.ProbeStore;
 
 /** Builds an order's timeline from its tasks, attempts, audit entries, statement rows and sagas. */
 final class Timeline {
+    private static final String DONE = "done";
+
     private static final Map<Integer, String> PROBE_KINDS = Map.of(
             ProbeStore.Answer.OPEN.code(),
             "probe-open",
@@ -98,24 +100,23 @@ final class Timeline {
         }
         task.effectOf()
                 .ifPresent(other -> add(task.createdAt(), Actor.GATE, "duplicate-effect", task, other.toString()));
-        if (task.status() == TaskStatus.SUCCESS && task.carrierStatus().isEmpty()) {
-            add(task.nextRetryTime(), Actor.WORKER, "done", task, "");
-        }
     }
 
+    /** A success at the first attempt has no row, and takes its time from the task. */
     private void attempts(TaskRow task) throws SQLException {
+        int before = all.size();
         session.prepare(OperationsSql.ATTEMPTS, task.id()).forEach(row -> {
             String outcome = row.getString("outcome");
-            if (!outcome.equals("done")) {
-                add(
-                        row.instant("ended_at"),
-                        Actor.WORKER,
-                        outcome,
-                        task,
-                        row.getString("lease_epoch"),
-                        ErrorColumns.read(row, "error"));
-            }
+            String head = outcome.equals(DONE) ? "" : row.getString("lease_epoch");
+            add(row.instant("ended_at"), Actor.WORKER, outcome, task, head, ErrorColumns.read(row, "error"));
         });
+        boolean hasSuccess = all.subList(before, all.size()).stream()
+                .anyMatch(entry -> entry.kind().equals(DONE));
+        if (!hasSuccess
+                && task.status() == TaskStatus.SUCCESS
+                && task.carrierStatus().isEmpty()) {
+            add(task.nextRetryTime(), Actor.WORKER, DONE, task, "");
+        }
     }
 
     /** Only the first and last duplicates have a timestamp. */

@@ -14,6 +14,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.Sentence;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CallbackMaker;
+import tallygate.callback.provider.HeldKey;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.VerificationResult;
 import tallygate.gateway.audit.Actor;
@@ -112,6 +113,16 @@ public final class EndpointService {
         return intake.table().endpoints().stream()
                 .flatMap(endpoint -> endpoint(endpoint.name()).stream())
                 .toList();
+    }
+
+    /** The id of the key in this slot, which stays the same when keys are added or removed. Any other name is kept. */
+    public String keyId(String endpoint, String slotOrId) {
+        return intake.findActive(endpoint).stream()
+                .flatMap(active -> active.endpoint().bound().keys().stream())
+                .filter(key -> key.slot().equals(slotOrId))
+                .map(HeldKey::id)
+                .findFirst()
+                .orElse(slotOrId);
     }
 
     public Optional<EndpointUse> endpoint(String name) {

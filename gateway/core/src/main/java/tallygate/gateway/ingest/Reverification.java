@@ -133,7 +133,13 @@ public final class Reverification {
                     "the provider definition failed with " + e.getClass().getName() + "; please report this bug");
         }
         return switch (judgement) {
-            case VerificationResult.Genuine genuine -> storeEvents(activeEndpoint, rejection, genuine);
+            case VerificationResult.Genuine genuine -> {
+                ReverificationResult result = storeEvents(activeEndpoint, rejection, genuine);
+                if (result instanceof ReverificationResult.Taken) {
+                    activeEndpoint.meters().signedEarlierWith(genuine.keyId(), rejection.arrivedAt());
+                }
+                yield result;
+            }
             case VerificationResult.Refused refused ->
                 CvvRedactor.isMarked(rejection.request())
                         ? new ReverificationResult.Impossible(VALUES_DROPPED)

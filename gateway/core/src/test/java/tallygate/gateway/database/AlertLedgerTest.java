@@ -181,8 +181,10 @@ class AlertLedgerTest {
     @Test
     void anIncidentOutlivesAllItsNodesAndKeepsItsStart() throws Exception {
         Instant began = clock.instant();
-        one.alerts.raise(backlog("orders").withFact("orders", "7"));
-        pass(10, one);
+        one.alerts.raise(backlog("orders").withFact("orders", "7").withFact("waiting", "90.00 EUR"));
+        pass(5, one);
+        one.alerts.raise(backlog("orders").withFact("orders", "7").withFact("waiting", "20.00 EUR"));
+        pass(5, one);
         pass(60);
 
         pass(1, two);
@@ -201,6 +203,7 @@ class AlertLedgerTest {
         assertThat(stored(two)).singleElement().satisfies(incident -> {
             assertThat(incident.worst().since()).isCloseTo(began, within(1, ChronoUnit.SECONDS));
             assertThat(incident.worst().count().orders()).isEqualTo(7);
+            assertThat(incident.worst().count().money()).isEqualTo("90.00 EUR");
             assertThat(incident.endedAt()).isPresent();
             assertThat(incident.sentAt()).containsOnlyKeys("ops");
         });

@@ -217,7 +217,7 @@ class StatementsApiTest {
                 .contains("2026-06-01 to 2026-06-08: No statement of this day has been imported.");
         assertThat(AdminRig.body(finance.get("/statements?day=2026-06-09")))
                 .contains(
-                        "0 matched, 1 discrepancy,",
+                        "0 matched, 1 with an open or accepted discrepancy,",
                         "Reconcile this day again",
                         "Remove this file",
                         job.at("/imported/sha256").asText() + " stripe-eu")

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.stepped.SteppedGateway.CommandResult;
 import tallygate.gateway.task.TaskStatus;
 
@@ -91,6 +92,63 @@ class LeakedKeyFlowTest {
 
     private String suspects() throws Exception {
         return run("keys signed --endpoint shop --key secrets[0]");
+    }
+
+    @Test
+    void aRevokedKeyIsReportedWhileTheEndpointAcceptsIt() throws Exception {
+        start(CONFIG);
+        revoke();
+        gateway.advance(Duration.ofMinutes(2));
+        assertThat(gateway.get("/").body()).contains("still accepts");
+
+        // The new key takes over the revoked one's place in the list.
+        configure(CONFIG.replace("SECRET", NEW_SECRET));
+        gateway.advance(Duration.ofMinutes(10));
+        assertThat(gateway.get("/api/v1/alerts").body()).doesNotContain("maybe-forged");
+    }
+
+    @Test
+    void aResendKeepsTheFirstDeliveryInTheTimeline() throws Exception {
+        start(CONFIG);
+        pay("A");
+        List<String> delivered = deliveryTimes("A");
+        assertThat(delivered).hasSize(1);
+        gateway.advance(Duration.ofMinutes(1));
+        gateway.receiver().respond("/orders", 503);
+
+        run("deliveries resend " + task("evt_A") + " --reason lost");
+        assertThat(deliveryTimes("A")).isEqualTo(delivered);
+        run("deliveries resolve " + task("evt_A") + " --reason found");
+        assertThat(deliveryTimes("A")).isEqualTo(delivered);
+
+        gateway.receiver().respond("/orders", 200);
+        run("deliveries resend " + task("evt_A") + " --reason lost");
+        assertThat(deliveryTimes("A")).hasSize(2).startsWith(delivered.getFirst());
+    }
+
+    private List<String> deliveryTimes(String order) throws Exception {
+        return PlainJson.MAPPER
+                .readTree(gateway.get("/api/v1/tasks/" + task("evt_" + order) + "/timeline")
+                        .body())
+                .findParents("kind")
+                .stream()
+                .filter(entry -> entry.path("kind").asText().equals("done"))
+                .map(entry -> entry.path("at").asText())
+                .toList();
+    }
+
+    @Test
+    void aWebhookThatIsVerifiedAgainCountsForItsEndpoint() throws Exception {
+        start(CONFIG.replace("SECRET", NEW_SECRET));
+        assertThat(gateway.stripe("shop", gateway.payment("A", 5000))).isNotEqualTo(200);
+        gateway.advance(Duration.ofSeconds(5));
+        gateway.writeConfig(CONFIG);
+        run("reload");
+        assertThat(gateway.get("/endpoints").body()).contains("All rejected");
+
+        run("rejected verify --endpoint shop");
+
+        assertThat(gateway.get("/endpoints").body()).contains("Receiving").doesNotContain("All rejected");
     }
 
     @Test

@@ -365,6 +365,28 @@ class MonthCloseFlowTest {
         assertThat(gateway.receiver().orders("/orders")).hasSize(3);
     }
 
+    @Test
+    void aDayThatReachedTheLimitFollowsLateWebhooks() throws Exception {
+        gateway.reload(CONFIG.formatted("", "recover: statement, recover-max: 1"));
+        upload(
+                "activity",
+                ACTIVITY
+                        + charge("A", 45, "45.00,eur", 0)
+                        + charge("B", 20, "20.00,eur", 0)
+                        + charge("C", 7, "7.00,eur", 0));
+        gateway.advance(Duration.ofMinutes(5));
+
+        pay("B", 2000, "eur", 0);
+        gateway.advance(Duration.ofMinutes(5));
+        assertThat(gateway.receiver().orders("/orders")).containsOnlyKeys("A", "B");
+        assertThat(gateway.column("SELECT verdict FROM statement_row WHERE bill_day = '" + first + "'"))
+                .containsExactlyInAnyOrder("matched", "matched", "callback-missing");
+
+        run();
+        gateway.advance(Duration.ofMinutes(5));
+        assertThat(month().path("complete").asBoolean()).isTrue();
+    }
+
     private SteppedGateway.Response remove(String content, String more) {
         return gateway.post(
                 "/api/v1/statement-files/shop/" + HexFormat.of().formatHex(HashAlgorithm.SHA256.of(content))

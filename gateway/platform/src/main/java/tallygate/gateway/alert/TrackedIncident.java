@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import tallygate.callback.Cause;
 import tallygate.gateway.alert.Alert.Severity;
 import tallygate.gateway.alert.AlertLedger.Aged;
+import tallygate.gateway.text.AmountText;
 import tallygate.gateway.text.FormerErrors;
 
 /**
@@ -40,7 +41,8 @@ public final class TrackedIncident {
 
     private static final Comparator<Incident> WORSE = Comparator.comparing(Incident::severity)
             .thenComparingInt(incident -> -incident.evidence().getFirst().rank())
-            .thenComparingLong(incident -> incident.count().orders());
+            .thenComparingLong(incident -> incident.count().orders())
+            .thenComparing(incident -> AmountText.size(incident.count().money()));
 
     /**
      * What a channel has got.
@@ -275,7 +277,7 @@ public final class TrackedIncident {
                 : new Incident(key, latest.severity(), latest.since(), evidence, latest.count());
     }
 
-    /** The incident as it was when it was most severe, with its deepest cause and the most orders. */
+    /** The incident as it was when it was most severe, with its deepest cause, the most orders and the most money. */
     public Incident worst() {
         return worst;
     }

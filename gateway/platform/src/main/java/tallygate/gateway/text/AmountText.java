@@ -31,6 +31,14 @@ public final class AmountText {
                 .collect(Collectors.joining(", "));
     }
 
+    /** A number by which to rank texts in the stored form: the sum of their amounts, ignoring sign and currency. */
+    public static BigDecimal size(String amounts) {
+        return PLAIN.matcher(amounts)
+                .results()
+                .map(found -> new BigDecimal(found.group(1)).abs())
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
+    }
+
     /** Rewrites each amount that is in the stored form, such as {@code -1025.00 EUR}. */
     public static String ofPlain(String amounts) {
         return PLAIN.matcher(amounts).replaceAll(found -> of(new BigDecimal(found.group(1)), found.group(2)));

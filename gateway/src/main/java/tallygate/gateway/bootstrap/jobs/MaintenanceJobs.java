@@ -158,9 +158,8 @@ public final class MaintenanceJobs implements AutoCloseable {
     /**
      * @param incarnation identifies this node in leases
      * @param isLoadingHistory suspends the check for unreconciled payments
-     * @param releaseQueued see {@link RevocationJob}
      */
-    public void start(long incarnation, BooleanSupplier isLoadingHistory, Consumer<Set<String>> releaseQueued) {
+    public void start(long incarnation, BooleanSupplier isLoadingHistory) {
         startStorageJobs();
         startReconciliationJobs(isLoadingHistory);
         startAuditJobs();
@@ -189,7 +188,11 @@ public final class MaintenanceJobs implements AutoCloseable {
                 "stuck-entries",
                 StuckEntriesJob.INTERVAL,
                 () -> stuck.run() ? NextRun.NOW : NextRun.after(StuckEntriesJob.INTERVAL));
-        var suspects = new SuspectAlerts(database.revocations(), runtime.alerts());
+    }
+
+    /** @param releaseQueued see {@link RevocationJob} */
+    public void startRevocations(Supplier<EndpointTable> endpoints, Consumer<Set<String>> releaseQueued) {
+        var suspects = new SuspectAlerts(database.revocations(), runtime.alerts(), endpoints, runtime.clock());
         jobs.schedule("suspect-alerts", SuspectAlerts.INTERVAL, suspects::check);
         var revocations = new RevocationJob(
                 database.revocations(), releaseQueued.andThen(_ -> suspects.expectSuspects()), runtime.nanos());

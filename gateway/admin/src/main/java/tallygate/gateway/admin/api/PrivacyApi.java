@@ -11,6 +11,7 @@ import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.Input;
 import tallygate.gateway.admin.web.ValueType;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.ingest.EndpointService;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction.EditPayload;
 import tallygate.gateway.operations.OperatorAction.ErasePayload;
@@ -78,11 +79,14 @@ public final class PrivacyApi {
     private final ApprovalStore approvals;
     private final RevocationStore revocations;
     private final PayloadVault vault;
+    private final EndpointService endpoints;
 
-    public PrivacyApi(ApprovalStore approvals, RevocationStore revocations, PayloadVault vault) {
+    public PrivacyApi(
+            ApprovalStore approvals, RevocationStore revocations, PayloadVault vault, EndpointService endpoints) {
         this.approvals = approvals;
         this.revocations = revocations;
         this.vault = vault;
+        this.endpoints = endpoints;
     }
 
     public List<AdminRoute> routes() {
@@ -158,7 +162,8 @@ public final class PrivacyApi {
     private AdminResponse revoke(AdminRequest call) {
         Revoke request = call.body(Revoke.class);
 
-        var revocation = new RevokeKey(call.path("endpoint"), call.path("key"), request.from());
+        var revocation = new RevokeKey(
+                call.path("endpoint"), endpoints.keyId(call.path("endpoint"), call.path("key")), request.from());
         long approval = approvals.request(revocation, call.actor(), request.reason());
         return TasksApi.requested(approvals, approval);
     }

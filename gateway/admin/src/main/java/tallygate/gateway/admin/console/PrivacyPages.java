@@ -20,6 +20,7 @@ import tallygate.gateway.admin.web.Notice;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.admin.web.ValueType;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.ingest.EndpointService;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperationsStore;
@@ -41,18 +42,21 @@ public final class PrivacyPages {
     private final ApprovalStore approvals;
     private final RevocationStore revocations;
     private final PayloadVault vault;
+    private final EndpointService endpoints;
 
     public PrivacyPages(
             Views views,
             OperationsStore operations,
             ApprovalStore approvals,
             RevocationStore revocations,
-            PayloadVault vault) {
+            PayloadVault vault,
+            EndpointService endpoints) {
         this.views = views;
         this.operations = operations;
         this.approvals = approvals;
         this.revocations = revocations;
         this.vault = vault;
+        this.endpoints = endpoints;
     }
 
     public List<AdminRoute> routes() {
@@ -136,7 +140,8 @@ public final class PrivacyPages {
 
     private AdminResponse revoke(AdminRequest call) {
         Instant from = ValueType.INSTANT.read("from", call.requiredField("from"));
-        return request(call, new RevokeKey(call.requiredField("endpoint"), call.requiredField("key"), from));
+        String endpoint = call.requiredField("endpoint");
+        return request(call, new RevokeKey(endpoint, endpoints.keyId(endpoint, call.requiredField("key")), from));
     }
 
     private TaskContent read(AdminRequest call, TaskId task) {

@@ -148,6 +148,16 @@ public final class EndpointMeters {
         }
     }
 
+    /** Counts a rejected callback that has now been verified. Later callbacks keep their place as the latest. */
+    public void signedEarlierWith(String keyId, Instant arrivedAt) {
+        lastVerifiedMillis.accumulateAndGet(arrivedAt.toEpochMilli(), Math::max);
+        KeyMeter meter = byKey.get(keyId);
+        if (meter != null) {
+            meter.callbacks().increment();
+            meter.lastMillis().accumulateAndGet(arrivedAt.toEpochMilli(), Math::max);
+        }
+    }
+
     /** Callbacks verified with this key since startup, and the time of the latest. */
     public KeyUse use(HeldKey key) {
         KeyMeter meter = byKey.get(key.id());

@@ -47,6 +47,14 @@ public final class OperatorUpdates {
         UPDATE async_task SET %s, %s WHERE id = ? AND %s AND status = {task.success} AND payload IS NOT NULL
         """.formatted(MARK_RESEND, RESTART, HAS_VERSION);
 
+    /** A success at the first attempt has no row of its own, and a resend overwrites its time. */
+    private static final String KEEP_DELIVERY = """
+        INSERT INTO task_attempt (task_id, lease_epoch, outcome, ended_at)
+        SELECT t.id, t.lease_epoch, 'done', t.next_retry_time FROM async_task t
+         WHERE t.id = ? AND t.status = {task.success} AND t.lease_epoch = 1 AND t.attempts > 0
+            ON DUPLICATE KEY UPDATE task_id = task_id
+        """;
+
     /** The new epoch sets the failed attempts of the resend apart from the delivery that stands. */
     private static final String END_RESEND = """
         UPDATE async_task
@@ -125,6 +133,7 @@ public final class OperatorUpdates {
     /** Retries or resends as one step of a bulk job, with an audit entry of its own. */
     public static boolean reopen(JdbcSession session, TaskId task, TaskStatus seen, Actor actor, String reason)
             throws SQLException {
+        session.update(KEEP_DELIVERY, task);
         boolean isReopened = session.update(REOPEN, true, task, seen.code()) == 1;
         if (isReopened) {
             String action = seen == TaskStatus.SUCCESS ? "task-force" : "task-reopen";
@@ -139,6 +148,7 @@ public final class OperatorUpdates {
     /** @param staysDelivered false if the receiver is known not to have applied it */
     public static boolean resend(JdbcSession session, TaskId task, String version, boolean staysDelivered)
             throws SQLException {
+        session.update(KEEP_DELIVERY, task);
         return session.update(RESEND, staysDelivered, task, version) == 1;
     }
 

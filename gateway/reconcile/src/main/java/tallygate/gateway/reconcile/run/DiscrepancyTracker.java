@@ -39,7 +39,8 @@ final class DiscrepancyTracker {
     private static final int PAGE = 1000;
 
     /** An unresolved discrepancy as the run found it. */
-    private record Unsettled(Optional<LocalDate> day, String order, boolean isOfRow, boolean isApproved) {}
+    private record Unsettled(
+            Optional<LocalDate> day, String order, boolean isOfRow, boolean isApproved, boolean isBeyondLimit) {}
 
     private final DiscrepancyStore store;
     private final ReportStore reports;
@@ -86,7 +87,8 @@ final class DiscrepancyTracker {
                                                 && (isOfRow(finding.kind())
                                                         || finding.kind()
                                                                 .equals(DiscrepancyKind.ORDER_CONFLICT.code())),
-                                        finding.delivery() == DiscrepancyFinding.Delivery.APPROVED)));
+                                        finding.delivery() == DiscrepancyFinding.Delivery.APPROVED,
+                                        finding.sentence().contains(RowRecovery.LIMIT_REACHED))));
     }
 
     private Map<String, Unsettled> of(String reference) {
@@ -101,6 +103,13 @@ final class DiscrepancyTracker {
     /** Booking opens {@code order-conflict} too, and a run resolves only its own. */
     private boolean isOfRow(String kind, String reference) {
         return isOfRow(kind) || Objects.requireNonNull(of(reference).get(kind)).isOfRow();
+    }
+
+    /** Whether an earlier run has left a row unrecovered because it had reached {@code recover-max}. */
+    boolean hasRowBeyondLimit() {
+        return unsettled.values().stream()
+                .flatMap(byKind -> byKind.values().stream())
+                .anyMatch(Unsettled::isBeyondLimit);
     }
 
     boolean isReported(StatementRow row) {

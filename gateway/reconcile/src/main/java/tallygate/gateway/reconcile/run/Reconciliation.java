@@ -89,6 +89,17 @@ public final class Reconciliation {
         return new ReconciliationRun(this, account, period).execute(dryRun, progress);
     }
 
+    /**
+     * Reconciles a day again without anyone having asked. While a row of the account waits because a run reached
+     * {@code recover-max}, this recovers nothing, since it would otherwise defeat that limit.
+     */
+    void rerun(Account account, LocalDate day) throws InterruptedException {
+        awaitLedger();
+        var run = new ReconciliationRun(this, account, Period.of(day));
+        run.keepToEarlierLimit();
+        run.execute(false, Progress.NONE);
+    }
+
     /** A run reads only the ledger, so it first helps to enter the tasks of an earlier version. */
     private void awaitLedger() throws InterruptedException {
         while (payments.enterHistory() != LedgerState.COMPLETE) {

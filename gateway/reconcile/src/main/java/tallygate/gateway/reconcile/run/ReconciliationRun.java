@@ -117,6 +117,13 @@ final class ReconciliationRun {
         this.skippedMoney = new SkippedMoney(stores.openings().skipped(), stores.discrepancies(), source);
     }
 
+    /** Counts the limit of recoveries as reached if an earlier run has left a row for that reason. */
+    void keepToEarlierLimit() {
+        if (tracker.hasRowBeyondLimit()) {
+            recovery.useUpLimit();
+        }
+    }
+
     List<RunReport> execute(boolean dryRun, Progress progress) throws InterruptedException {
         awaitRecentWebhooks();
         if (!dryRun) {

@@ -32,6 +32,9 @@ import tallygate.signature.HashAlgorithm;
  * one run, and stops at the account's limit per run.
  */
 final class RowRecovery {
+    /** The key of the sentence with which a discrepancy says that its row was beyond the limit. */
+    static final String LIMIT_REACHED = "not-recovered.limit";
+
     private final Account account;
     private final Recovery recovery;
     private final ProviderClients providerClients;
@@ -41,6 +44,10 @@ final class RowRecovery {
         this.account = account;
         this.recovery = recovery;
         this.providerClients = providerClients;
+    }
+
+    void useUpLimit() {
+        recovered = account.rules().recoveredMax();
     }
 
     /**
@@ -221,7 +228,8 @@ final class RowRecovery {
             StatementRow row, MatchResult result, List<PaymentEvent> events, String origin, boolean hasRefund) {
         if (recovered + events.size() > account.rules().recoveredMax()) {
             return new Outcome(
-                    result, RecoveryPolicy.refusal("limit", account.rules().recoveredMax()));
+                    result,
+                    Optional.of(Sentence.of(LIMIT_REACHED, account.rules().recoveredMax())));
         }
         // The provider's response may name another order than the row, or none.
         if (Stream.concat(Stream.of(event(row, "")), events.stream())

@@ -74,7 +74,7 @@ public final class WaitingDaysJob {
             if (nextChecks.putIfAbsent(last.digest(), next) == null
                     && account.isPresent()
                     && mayHaveImproved(account.get(), last, waited)) {
-                reconciliation.run(account.get(), last.day(), false);
+                reconciliation.rerun(account.get(), last.day());
                 return NextRun.NOW;
             }
         }
@@ -96,9 +96,8 @@ public final class WaitingDaysJob {
             if (reconciled.add(day)
                     && account.isPresent()
                     && (changed.contains(day) || isBookedSinceRun(account.get(), day.day()))
-                    && !stores.statements().files(day.source(), day.day()).isEmpty()
-                    && !(day.lacksMoney() && mayHaveReachedLimit(account.get(), day.day()))) {
-                reconciliation.run(account.get(), day.day(), false);
+                    && !stores.statements().files(day.source(), day.day()).isEmpty()) {
+                reconciliation.rerun(account.get(), day.day());
             }
         }
     }
@@ -109,27 +108,6 @@ public final class WaitingDaysJob {
                 .max(Instant::compareTo)
                 .filter(run -> stores.reports().isBookedSince(account.source(), account.day(day), run))
                 .isPresent();
-    }
-
-    /**
-     * Whether the day's last run may have stopped at {@code recover-max}, which an automatic run would defeat by
-     * recovering as many again. That run may have covered other days too, so the rows that it left open count as well.
-     * Where the statement alone is trusted, a single open row is enough.
-     */
-    private boolean mayHaveReachedLimit(Account account, LocalDate day) {
-        long recovered = stores.statements().certificates(day).stream()
-                .filter(last -> last.source().equals(account.source()))
-                .flatMap(last -> CompletenessCertificate.parse(last.body())
-                        .at("/statement/rows")
-                        .valueStream())
-                .filter(rows -> rows.path("verdict").asText().equals("recovered"))
-                .mapToLong(rows -> rows.path("count").asLong())
-                .sum();
-        long open = openDiscrepancies(account, day);
-        boolean trustsStatement = account.rules().recoveryMode() == Account.RecoveryMode.STATEMENT;
-        return recovered > 0
-                && open > 0
-                && (trustsStatement || recovered + open > account.rules().recoveredMax());
     }
 
     private long openDiscrepancies(Account account, LocalDate day) {
@@ -156,9 +134,7 @@ public final class WaitingDaysJob {
                         .noneMatch(target -> target.endpoint().equals(last.endpoint()))) {
             return false;
         }
-        if (mayHaveReachedLimit(account, day)) {
-            return false;
-        }
+
         Map<String, Long> tasks = stores.statements().dayTotals(last.source(), day, account.day(day)).tasks().stream()
                 .filter(total -> total.endpoint().equals(last.endpoint()) && !total.isLinked())
                 .collect(Collectors.toMap(DayTotals.TaskTotal::state, DayTotals.TaskTotal::count, Long::sum));

@@ -121,8 +121,7 @@ public final class ReportStore {
 
     /** The two halves of {@link #changedDays}. A delivery that is merely retried does not count as a change. */
     private static final String CHANGED_DAYS = """
-        SELECT d.source, d.bill_day, MAX(IF(c.changed_at > d.seen_at, c.changed_at, NULL)) AS last_change,
-               MAX(d.kind IN ('callback-missing', 'refund-unknown', 'refund-without-payment', 'dispute-unknown', 'refund-failed')) AS lacks_money
+        SELECT d.source, d.bill_day, MAX(IF(c.changed_at > d.seen_at, c.changed_at, NULL))  AS last_change
           FROM (SELECT o.id, GREATEST(
                        COALESCE((SELECT MAX(t.updated_at) FROM async_task t FORCE INDEX (k_biz) WHERE t.biz_id = o.biz_id AND o.biz_id <> '' AND %1$s), o.seen_at),
                        COALESCE((SELECT t.updated_at FROM async_task t WHERE t.id = o.task_id AND %1$s), o.seen_at),
@@ -134,7 +133,7 @@ public final class ReportStore {
          GROUP BY d.source, d.bill_day
         HAVING last_change IS NOT NULL
          UNION ALL
-        SELECT d.source, d.bill_day, MAX(d.updated_at), TRUE
+        SELECT d.source, d.bill_day, MAX(d.updated_at)
           FROM (%2$s) l
           STRAIGHT_JOIN discrepancy d FORCE INDEX (k_day) ON d.bill_day = l.bill_day AND d.source = l.source
          WHERE d.updated_at > GREATEST(l.confirmed_at, UTC_TIMESTAMP(3) - INTERVAL 1 DAY) AND d.status = {discrepancy.resolved}
@@ -144,9 +143,7 @@ public final class ReportStore {
 
     /** A day may lie 14 hours either side of UTC. */
     private static final String WITH_LATE_ENTRIES = """
-        SELECT c.source, c.bill_day, MAX(h.last_entered_at) AS last_change,
-               EXISTS (SELECT 1 FROM discrepancy d FORCE INDEX (k_day)
-                        WHERE d.source = c.source AND d.bill_day = c.bill_day AND d.status <> {discrepancy.resolved}) AS lacks_money
+        SELECT c.source, c.bill_day, MAX(h.last_entered_at)  AS last_change
           FROM (SELECT hour_number, last_entered_at FROM ledger_hour FORCE INDEX (k_entered)
                  WHERE last_entered_at > UTC_TIMESTAMP(3) - INTERVAL 1 DAY) h
           JOIN (SELECT source, bill_day, MAX(confirmed_at) AS confirmed_at FROM completeness_certificate
@@ -212,11 +209,8 @@ public final class ReportStore {
     public record LaterEntry(
             Instant occurredAt, Instant enteredAt, String order, String effect, long minor, String currency) {}
 
-    /**
-     * @param changedAt of the latest change
-     * @param lacksMoney the day has an open discrepancy about a movement that a run might recover
-     */
-    public record ChangedDay(String source, LocalDate day, Instant changedAt, boolean lacksMoney) {}
+    /** @param changedAt of the latest change */
+    public record ChangedDay(String source, LocalDate day, Instant changedAt) {}
 
     private final Transactor transactor;
 
@@ -529,8 +523,7 @@ public final class ReportStore {
     }
 
     private static ChangedDay changedDay(Row row) throws SQLException {
-        return new ChangedDay(
-                row.text("source"), row.date("bill_day"), row.instant("last_change"), row.getBoolean("lacks_money"));
+        return new ChangedDay(row.text("source"), row.date("bill_day"), row.instant("last_change"));
     }
 
     /** The open discrepancies whose delivery is approved. */
