@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -179,7 +180,7 @@ class LauncherIT {
                 for option; do
                   case $option in
                     -XX:DumpLoadedClassList=*) printf 'Shared id: 0\\n%s id: 1\\n' "${option##*/}" > "${option#*=}" ;;
-                    -XX:SharedClassListFile=*) list=${option#*=} ;;
+                    -XX:SharedClassListFile=*) list=${option#*=}; echo >> dumps; while [ -e slow ]; do sleep 0.1; done ;;
                     -XX:SharedArchiveFile=*) [ -z "$list" ] || cp "$list" "${option#*=}" ;;
                   esac
                 done
@@ -220,6 +221,23 @@ class LauncherIT {
                 .resolve(gatewayJar().replace(".jar", ".aot"));
         Files.createFile(aot);
         assertThat(runWithCache(cache, "keys")).contains("AOTCache").doesNotContain("Shared", "DumpLoadedClassList");
+    }
+
+    @Test
+    void makesOneArchiveAtATimeAndThenAddsWhatCameMeanwhile() throws IOException {
+        Path cache = folder.resolve("cache");
+        Path slow = Files.createFile(folder.resolve("slow"));
+
+        for (String command : List.of("keys", "routes", "status")) {
+            runWithCache(cache, command);
+            await().until(() -> Files.exists(folder.resolve("dumps")));
+        }
+        await().during(Duration.ofSeconds(2))
+                .until(() -> Files.readAllLines(folder.resolve("dumps")).size() == 1);
+        Files.delete(slow);
+
+        await().untilAsserted(() ->
+                assertThat(archived(cache)).containsExactly("Shared", "keys.list", "routes.list", "status.list"));
     }
 
     @ParameterizedTest

@@ -54,7 +54,9 @@ public final class WaitingMoney {
                 AlertWording.ORDERS,
                 orders,
                 AlertWording.NEWEST_ORDER,
-                ErrorText.of(found.newestOrder(), ORDER_LENGTH_MAX));
+                ErrorText.of(found.newestOrder(), ORDER_LENGTH_MAX),
+                AlertWording.NEWEST_TASK,
+                Long.toString(found.newestTask()));
     }
 
     private BackoffStore.Retried failed(String route) {
@@ -72,12 +74,13 @@ public final class WaitingMoney {
                 .map(task -> task.order().isEmpty() ? task.task().toString() : task.order())
                 .distinct()
                 .count();
-        String newest = live.stream()
-                .max(Comparator.comparingLong(task -> task.task().value()))
-                .map(OperationsStore.Failure::order)
-                .orElse("");
+        Optional<OperationsStore.Failure> newest =
+                live.stream().max(Comparator.comparingLong(task -> task.task().value()));
         return new BackoffStore.Retried(
-                new BackoffStore.Waiting(List.copyOf(sums.values()), failures.isCut()), (int) orders, newest);
+                new BackoffStore.Waiting(List.copyOf(sums.values()), failures.isCut()),
+                (int) orders,
+                newest.map(OperationsStore.Failure::order).orElse(""),
+                newest.map(task -> task.task().value()).orElse(0L));
     }
 
     /** Incoming and outgoing money apart, as on the route's page. */

@@ -407,9 +407,9 @@ class IncidentFlowTest {
         pass(1);
         assertThat(gateway.get("/").body())
                 .contains("Failure rate <strong>25.0%<", "3 delivered, 1 failed")
-                .containsPattern("manual retries <strong>[\\d,]+ ms<");
+                .containsPattern("an operator <strong>[\\d,]+ ms<");
 
         pass(10);
-        assertThat(gateway.get("/").body()).contains("Failure rate <strong>–<", "manual retries <strong>–<");
+        assertThat(gateway.get("/").body()).contains("Failure rate <strong>–<", "an operator <strong>–<");
     }
 }

@@ -39,7 +39,12 @@ public final class AlertManager implements Alerts {
 
     private static final String FIRST_ORDER = "first_order";
     private static final List<String> COUNTED_APART = List.of(
-            AlertWording.WAITING, AlertWording.ORDERS, AlertWording.NEWEST_ORDER, AlertWording.SUCCEEDING, "refused");
+            AlertWording.WAITING,
+            AlertWording.ORDERS,
+            AlertWording.NEWEST_ORDER,
+            AlertWording.NEWEST_TASK,
+            AlertWording.SUCCEEDING,
+            "refused");
 
     private final Alerts log;
     private final InstantSource clock;

@@ -55,6 +55,9 @@ public record AlertWording(Language language) {
     /** The fact that holds the newest of its {@link #ORDERS}, if that may be another than {@link #ORDER}. */
     public static final String NEWEST_ORDER = "newest_order";
 
+    /** The fact that holds the id of that order's task, by which the orders of several routes are compared. */
+    public static final String NEWEST_TASK = "newest_task";
+
     /** The fact that holds the money of its {@link #ORDERS}, unless that is {@link #WAITING}. */
     public static final String AMOUNT = "amount";
 
@@ -85,7 +88,16 @@ public record AlertWording(Language language) {
     private static final Set<String> DURATIONS = Set.of("due_for", "p99", "ceiling");
 
     private static final Set<String> UNLISTED = Set.of(
-            WAITING, RECEIVER, SETTING, MOVES_MONEY, UNREPAIRED, BEGAN, NEWEST_ORDER, Incidents.POSSIBLE_CAUSE, ORDERS);
+            WAITING,
+            RECEIVER,
+            SETTING,
+            MOVES_MONEY,
+            UNREPAIRED,
+            BEGAN,
+            NEWEST_ORDER,
+            NEWEST_TASK,
+            Incidents.POSSIBLE_CAUSE,
+            ORDERS);
 
     /** Facts that quote a stored error. */
     private static final Set<String> OUTCOMES = Set.of("error", "why");

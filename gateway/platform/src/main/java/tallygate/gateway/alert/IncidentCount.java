@@ -24,6 +24,7 @@ public record IncidentCount(long orders, boolean isPartial, String money, String
                 .forEach(alert -> largest.merge(
                         counted(key.kind(), alert), alert, (one, other) -> number(other) > number(one) ? other : one));
         List<String> named = alerts.stream()
+                .sorted(Comparator.comparingLong(alert -> digits(alert.fact(AlertWording.NEWEST_TASK))))
                 .map(alert -> alert.fact(
                         alert.fact(AlertWording.NEWEST_ORDER).isEmpty()
                                 ? AlertWording.ORDER

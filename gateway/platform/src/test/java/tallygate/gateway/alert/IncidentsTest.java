@@ -215,6 +215,18 @@ class IncidentsTest {
     }
 
     @Test
+    void theNewestOrderIsTheNewestOfAllRoutes() throws Exception {
+        raise(AlertKind.ROUTE_FAILING, "a", CRITICAL, "orders", "1", "newest_order", "A-2", "newest_task", "1000");
+        pass(ofSeconds(10));
+        raise(AlertKind.ROUTE_FAILING, "b", CRITICAL, "orders", "1", "newest_order", "B-1", "newest_task", "900");
+        pass(ofMinutes(10));
+
+        assertThat(TEXT.body(messages.getFirst()))
+                .contains("2 orders", "Newest order: A-2")
+                .doesNotContain("1000");
+    }
+
+    @Test
     void anotherReceiverAndFailedDeliveriesAreOtherIncidents() throws Exception {
         raise(AlertKind.ROUTE_FAILING, "a", CRITICAL);
         pass(ofMinutes(1));

@@ -140,7 +140,7 @@ public final class BackoffStore {
     }
 
     /** @param orders those with a live delivery that is not held; a task without an order counts as one */
-    public record Retried(Waiting money, int orders, String newestOrder) {}
+    public record Retried(Waiting money, int orders, String newestOrder, long newestTask) {}
 
     private record Failure(Instant at, int retries) {}
 
@@ -292,7 +292,8 @@ public final class BackoffStore {
                     }
                 }
             }
-            return new Retried(new Waiting(List.copyOf(sums.values()), tasks == SUMMED_MAX), orders.size(), newest);
+            return new Retried(
+                    new Waiting(List.copyOf(sums.values()), tasks == SUMMED_MAX), orders.size(), newest, newestId);
         });
     }
 
