@@ -288,6 +288,9 @@ class CorrectionFlowTest {
                         .path("items")
                         .findValuesAsText("effectKey"))
                 .containsExactly("shop:paid:pi_A");
+        var totals = gateway.get("/api/v1/ledger/totals?enteredSince=" + since);
+        assertThat(totals.status()).isEqualTo(400);
+        assertThat(totals.body()).contains("cannot be filtered by when it was entered");
     }
 
     @Test

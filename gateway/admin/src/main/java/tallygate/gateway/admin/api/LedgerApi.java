@@ -26,6 +26,7 @@ import tallygate.gateway.operations.OperatorAction.VoidEvent;
 import tallygate.gateway.order.DailyTotals;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.query.LedgerRow;
+import tallygate.gateway.payment.query.Period;
 import tallygate.gateway.payment.store.LedgerStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.admin.AdminStore;
@@ -183,6 +184,9 @@ public final class LedgerApi {
     }
 
     public List<DailyTotals.Line> totals(LedgerQuery query) {
+        if (!query.entered().equals(Period.ALWAYS)) {
+            throw ProblemException.badRequest("enteredSince", "ledger.totals-by-day");
+        }
         return DailyTotals.of(ledger, filter(query), query.zone());
     }
 

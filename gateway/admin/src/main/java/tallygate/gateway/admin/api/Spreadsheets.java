@@ -1,6 +1,8 @@
 package tallygate.gateway.admin.api;
 
 import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.SequenceWriter;
+import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.dataformat.csv.CsvGenerator;
 import com.fasterxml.jackson.dataformat.csv.CsvMapper;
 import com.fasterxml.jackson.dataformat.csv.CsvSchema;
@@ -15,15 +17,19 @@ import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.dhatim.fastexcel.StyleSetter;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import tallygate.gateway.admin.web.AdminResponse;
@@ -71,13 +77,18 @@ public final class Spreadsheets {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         return sheets.size() == 1
                 ? download(name + ".csv", "text/csv; charset=utf-8", new Chunks(sheets, new Csv(out), out))
-                : download(
-                        name + ".zip", "application/zip", new Chunks(sheets, new Csv(new ZipOutputStream(out)), out));
+                : download(name + ".zip", "application/zip", new Chunks(sheets, new Csv(zip(out)), out));
     }
 
     /** One CSV file with these comma-separated column names. The rows are read as the response is sent. */
     public static AdminResponse csv(String name, String heads, Stream<List<Object>> rows) {
         return csv(name, List.of(new Sheet(name, name, List.of(heads.split(",", -1)), List.of(), rows::iterator)));
+    }
+
+    private static ZipOutputStream zip(OutputStream out) {
+        var zip = new ZipOutputStream(out);
+        zip.setLevel(Deflater.BEST_SPEED);
+        return zip;
     }
 
     private static AdminResponse download(String name, String type, Chunks chunks) {
@@ -138,6 +149,13 @@ public final class Spreadsheets {
 
     /** A sheet that outgrows a spreadsheet's rows continues on the next. */
     private static final class Xlsx implements Format {
+        private static final String DAY = "yyyy-mm-dd";
+        private static final String TIME = "yyyy-mm-dd hh:mm:ss";
+
+        /** Cells below each other with one format. They are styled together, which takes far less time. */
+        private record Run(int firstRow, String format) {}
+
+        private final Map<Integer, Run> runsByColumn = new HashMap<>();
         private final Workbook workbook;
         private final List<Worksheet> parts = new ArrayList<>();
         private Optional<Sheet> sheet = Optional.empty();
@@ -145,6 +163,7 @@ public final class Spreadsheets {
 
         Xlsx(OutputStream out) {
             workbook = new Workbook(out, "Tallygate", null);
+            workbook.setCompressionLevel(Deflater.BEST_SPEED);
         }
 
         @Override
@@ -170,6 +189,7 @@ public final class Spreadsheets {
 
         private void finishPart() throws IOException {
             if (!parts.isEmpty()) {
+                endRuns();
                 parts.getLast().finish();
             }
         }
@@ -182,40 +202,63 @@ public final class Spreadsheets {
             }
             Worksheet part = parts.getLast();
             for (int column = 0; column < cells.size(); column++) {
-                switch (cells.get(column)) {
-                    case BigDecimal amount -> {
-                        part.value(row, column, amount);
-                        part.style(row, column)
-                                .format(amount.scale() <= 0 ? "#,##0" : "#,##0." + "0".repeat(amount.scale()))
-                                .set();
+                String format = write(part, column, cells.get(column));
+                Run run = runsByColumn.get(column);
+                if (run == null || !run.format().equals(format)) {
+                    if (run != null) {
+                        style(column, run);
                     }
-                    case Long count -> part.value(row, column, count);
-                    case LocalDate day -> {
-                        part.value(row, column, day);
-                        part.style(row, column)
-                                .format("yyyy-mm-dd")
-                                .horizontalAlignment("left")
-                                .set();
-                    }
-                    case LocalDateTime time -> {
-                        part.value(row, column, time);
-                        part.style(row, column)
-                                .format("yyyy-mm-dd hh:mm:ss")
-                                .horizontalAlignment("left")
-                                .set();
-                    }
-                    case Object text -> {
-                        if (!text.toString().isEmpty()) {
-                            part.inlineString(row, column, text.toString());
-                        }
-                    }
+                    runsByColumn.put(column, new Run(row, format));
                 }
             }
             row++;
         }
 
+        /** Returns the cell's number format, which is empty if it needs none. */
+        private String write(Worksheet part, int column, Object cell) {
+            switch (cell) {
+                case BigDecimal amount -> {
+                    part.value(row, column, amount);
+                    return amount.scale() <= 0 ? "#,##0" : "#,##0." + "0".repeat(amount.scale());
+                }
+                case LocalDate day -> {
+                    part.value(row, column, day);
+                    return DAY;
+                }
+                case LocalDateTime time -> {
+                    part.value(row, column, time);
+                    return TIME;
+                }
+                case Long count -> part.value(row, column, count);
+                default -> {
+                    if (!cell.toString().isEmpty()) {
+                        part.inlineString(row, column, cell.toString());
+                    }
+                }
+            }
+            return "";
+        }
+
+        /** Styles a run that ends above the current row. */
+        private void style(int column, Run run) {
+            if (!run.format().isEmpty()) {
+                StyleSetter style = parts.getLast()
+                        .range(run.firstRow(), column, row - 1, column)
+                        .style()
+                        .format(run.format());
+                boolean isDate = run.format().equals(DAY) || run.format().equals(TIME);
+                (isDate ? style.horizontalAlignment("left") : style).set();
+            }
+        }
+
+        private void endRuns() {
+            runsByColumn.forEach(this::style);
+            runsByColumn.clear();
+        }
+
         @Override
         public void flush() throws IOException {
+            endRuns();
             parts.getLast().flush();
         }
 
@@ -229,6 +272,7 @@ public final class Spreadsheets {
     private static final class Csv implements Format {
         private static final ObjectWriter CSV = CsvMapper.builder()
                 .enable(CsvGenerator.Feature.STRICT_CHECK_FOR_QUOTING)
+                .disable(SerializationFeature.FLUSH_AFTER_WRITE_VALUE)
                 .build()
                 .writer(CsvSchema.emptySchema().withLineSeparator("\r\n"));
 
@@ -237,6 +281,7 @@ public final class Spreadsheets {
                 Pattern.compile("[=+\\-@\\t\\r].*|0\\d+|\\d{12,}|\\d+[eE][+-]?\\d+", Pattern.DOTALL);
 
         private final OutputStream out;
+        private final List<String[]> unwritten = new ArrayList<>();
 
         Csv(OutputStream out) {
             this.out = out;
@@ -249,11 +294,12 @@ public final class Spreadsheets {
             }
             out.write("\uFEFF".getBytes(StandardCharsets.UTF_8));
             row(List.copyOf(sheet.heads()));
+            flush();
         }
 
         @Override
-        public void row(List<Object> cells) throws IOException {
-            out.write(CSV.writeValueAsBytes(cells.stream().map(Csv::cell).toArray(String[]::new)));
+        public void row(List<Object> cells) {
+            unwritten.add(cells.stream().map(Csv::cell).toArray(String[]::new));
         }
 
         /** An apostrophe keeps text from being interpreted (OWASP CSV injection). */
@@ -269,6 +315,12 @@ public final class Spreadsheets {
 
         @Override
         public void flush() throws IOException {
+            var bytes = new ByteArrayOutputStream();
+            try (SequenceWriter rows = CSV.writeValues(bytes)) {
+                rows.writeAll(unwritten);
+            }
+            unwritten.clear();
+            bytes.writeTo(out);
             out.flush();
         }
 

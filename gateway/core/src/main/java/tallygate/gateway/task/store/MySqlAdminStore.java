@@ -32,6 +32,8 @@ import tallygate.gateway.task.intake.AccountStore;
 
 /** Reads tasks and applies manual changes, each in one transaction with its audit entry. */
 public final class MySqlAdminStore implements AdminStore {
+    private static final int NEAR_SCAN_FACTOR = 2;
+
     private static final List<TaskStatus> COUNTED =
             List.of(TaskStatus.PENDING, TaskStatus.PROCESSING, TaskStatus.FAILED);
 
@@ -95,22 +97,30 @@ public final class MySqlAdminStore implements AdminStore {
     @Override
     public ScanResult scan(TaskQuery query) {
         return transactor.read("list tasks", session -> {
-            TaskFilter filter = TaskFilter.of(query);
-            if (query.eventId().isPresent()) {
-                filter.ofSources(AccountStore.sources(session));
-            }
-            Optional<TaskId> end = query.isUnindexed() ? end(session, query) : Optional.empty();
-            end.ifPresent(filter::downTo);
-            return new ScanResult(list(session, query, filter), end);
+            // Finding where a scan ends costs as much as the scan, so a short one comes first.
+            ScanResult near = scan(session, query, NEAR_SCAN_FACTOR * query.limit());
+            return near.end().isEmpty() || near.tasks().size() == query.limit()
+                    ? near
+                    : scan(session, query, AdminSql.MAX_SCAN_BY_ARRIVAL);
         });
     }
 
-    private static Optional<TaskId> end(JdbcSession session, TaskQuery query) throws SQLException {
+    private static ScanResult scan(JdbcSession session, TaskQuery query, int rows) throws SQLException {
+        TaskFilter filter = TaskFilter.of(query);
+        if (query.eventId().isPresent()) {
+            filter.ofSources(AccountStore.sources(session));
+        }
+        Optional<TaskId> end = query.isUnindexed() ? end(session, query, rows) : Optional.empty();
+        end.ifPresent(filter::downTo);
+        return new ScanResult(list(session, query, filter), end);
+    }
+
+    private static Optional<TaskId> end(JdbcSession session, TaskQuery query, int rows) throws SQLException {
         Params params = session.prepare(
                 AdminSql.END_BY_ARRIVAL,
                 TaskFilter.before(query),
                 query.from().map(TaskIds::firstOf).orElse(0L),
-                AdminSql.MAX_SCAN_BY_ARRIVAL);
+                rows);
         return params.first(row -> new TaskId(row.getLong("id")));
     }
 
