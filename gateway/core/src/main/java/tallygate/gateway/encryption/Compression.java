@@ -1,12 +1,15 @@
 package tallygate.gateway.encryption;
 
 import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdCompressCtx;
 import com.github.luben.zstd.ZstdException;
 import com.github.luben.zstd.util.Native;
 import com.github.luben.zstd.util.ZstdVersion;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
 
 /** Compresses stored requests and payment records. A row's column {@code compression} says whether it is compressed. */
 public final class Compression {
@@ -20,6 +23,9 @@ public final class Compression {
     private static final int BYTES_MAX = 64 << 20;
 
     private static final int LEVEL = 1;
+
+    /** Idle contexts. Making one takes a quarter as long as compressing a webhook. */
+    private static final Queue<ZstdCompressCtx> CONTEXTS = new ArrayBlockingQueue<>(4);
 
     /** @param code the value of the column {@code compression} */
     public record Stored(int code, byte[] bytes) {}
@@ -57,7 +63,13 @@ public final class Compression {
 
     public static byte[] zstd(byte[] plain) {
         load();
-        return Zstd.compress(plain, LEVEL);
+        ZstdCompressCtx idle = CONTEXTS.poll();
+        ZstdCompressCtx context = idle == null ? new ZstdCompressCtx().setLevel(LEVEL) : idle;
+        byte[] compressed = context.compress(plain);
+        if (!CONTEXTS.offer(context)) {
+            context.close();
+        }
+        return compressed;
     }
 
     /** @throws IllegalArgumentException if the bytes are damaged, or the code is unknown */
