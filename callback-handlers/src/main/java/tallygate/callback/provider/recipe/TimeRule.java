@@ -56,7 +56,7 @@ record TimeRule(
         // A wider tolerance also admits what arrived while this clock was behind.
         Duration future =
                 tolerance.filter(wider -> wider.compareTo(window.future()) > 0).orElse(window.future());
-        if (age.negated().compareTo(future) > 0) {
+        if (age.plus(future).isNegative()) {
             return Optional.of(new Fault(
                     Reason.TIMESTAMP_IN_FUTURE,
                     "signed " + seconds(age.negated()) + " s ahead of this clock, the limit is " + seconds(future)));

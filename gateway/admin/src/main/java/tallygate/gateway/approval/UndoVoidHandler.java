@@ -6,6 +6,7 @@ import tallygate.gateway.approval.ActionHandler.Proposal;
 import tallygate.gateway.jdbc.JdbcSession;
 import tallygate.gateway.operations.OperatorAction.UndoVoid;
 import tallygate.gateway.payment.Correction;
+import tallygate.gateway.payment.store.RevokedKeys;
 
 /** Counts a voided movement or a rejected event again. */
 final class UndoVoidHandler extends CorrectionHandler<UndoVoid> {
@@ -15,7 +16,13 @@ final class UndoVoidHandler extends CorrectionHandler<UndoVoid> {
 
     @Override
     public Proposal propose(JdbcSession session, UndoVoid action) throws SQLException {
-        return propose(session, action.task(), "", Sentence.of("effect.undo-void", action.task()));
+        Sentence warning =
+                RevokedKeys.isSuspect(session, action.task()) ? Sentence.of("effect.undo-suspect") : Sentence.EMPTY;
+        return propose(
+                session,
+                action.task(),
+                "",
+                Sentence.of("effect.undo-void", action.task()).append(warning));
     }
 
     @Override

@@ -81,6 +81,12 @@ public final class RevocationStore {
 
     private static final String KEYS = "SELECT DISTINCT endpoint, key_id FROM key_revocation";
 
+    private static final String RECENT_UNDO = """
+        SELECT 1 FROM (SELECT action, decided_at FROM approval ORDER BY id DESC LIMIT 1000) newest
+         WHERE action = 'void-undo' AND decided_at > UTC_TIMESTAMP(3) - INTERVAL 10 MINUTE
+         LIMIT 1
+        """;
+
     private static final int SUSPECTS_MAX = 10_000;
 
     private static final String RUNNING = "SELECT endpoint FROM key_revocation WHERE status = {revocation.running}";
@@ -151,6 +157,12 @@ public final class RevocationStore {
                 .stream()
                 .collect(Collectors.groupingBy(
                         Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+    }
+
+    /** Whether a void may have been undone in the last ten minutes, which leaves a suspect without its verdict. */
+    boolean hasRecentUndo() {
+        return transactor.read(
+                "find undone voids", session -> session.prepare(RECENT_UNDO).exists());
     }
 
     /** Empty if the endpoint has had no revocation. */

@@ -30,6 +30,8 @@ public final class SuspectAlerts {
     /** The search reads every task that a revocation covers, so it stops once it has found none. */
     private final AtomicBoolean mayHaveSuspects = new AtomicBoolean(true);
 
+    private boolean hasRevocations;
+
     public SuspectAlerts(RevocationStore store, Alerts alerts, Supplier<EndpointTable> endpoints, InstantSource clock) {
         this.clock = clock;
         this.endpoints = endpoints;
@@ -43,11 +45,12 @@ public final class SuspectAlerts {
     }
 
     public void check() {
-        if (!mayHaveSuspects.getAndSet(false)) {
+        if (!mayHaveSuspects.getAndSet(false) && !(hasRevocations && store.hasRecentUndo())) {
             return;
         }
         try {
             store.revokedKeys().forEach((endpoint, keys) -> {
+                hasRevocations = true;
                 if (acceptsAny(endpoint, keys)) {
                     expectSuspects();
                     alerts.raise(AlertWording.alert(

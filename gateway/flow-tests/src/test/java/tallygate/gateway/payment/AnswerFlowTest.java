@@ -503,6 +503,29 @@ class AnswerFlowTest {
                 .doesNotContain("Afterwards");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRefundThatOutlivesItsPaymentIsReportedUntilOneOfThemIsCorrected(boolean wasPaid) throws Exception {
+        start("");
+        shop.checkout("A", 5000);
+        shop.refund("A", "re_1", 700);
+        String payment = gateway.column("SELECT id FROM async_task WHERE effect_key LIKE '%:paid:%'")
+                .getFirst();
+        String open = "SELECT detail FROM discrepancy WHERE status = 0";
+
+        gateway.command("ledger", "void", payment, "--reason", "forged");
+        gateway.advance(Duration.ofMinutes(1));
+        assertThat(gateway.column(open)).singleElement().asString().contains("a payment that was voided");
+
+        if (wasPaid) {
+            gateway.command("ledger", "adjust", "--undo-void", payment, "--reason", "real");
+        } else {
+            gateway.command("ledger", "void", shop.task("refund_re_1"), "--reason", "forged");
+        }
+        gateway.advance(Duration.ofMinutes(5));
+        assertThat(gateway.column(open)).isEmpty();
+    }
+
     private void resolveAFailedPayment() throws Exception {
         start("");
         gateway.receiver().respond("/orders", 422);

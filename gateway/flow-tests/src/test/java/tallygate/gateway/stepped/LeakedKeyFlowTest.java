@@ -108,6 +108,26 @@ class LeakedKeyFlowTest {
     }
 
     @Test
+    void aSuspectWhoseVoidIsUndoneNeedsCheckingAgain() throws Exception {
+        start(CONFIG);
+        pay("A");
+        revoke();
+        configure(CONFIG.replace("SECRET", NEW_SECRET));
+        run("ledger void " + task("evt_A") + " --reason forged");
+        gateway.advance(Duration.ofMinutes(10));
+        assertThat(gateway.get("/api/v1/alerts").body()).doesNotContain("maybe-forged");
+
+        assertThat(run("ledger adjust --undo-void " + task("evt_A") + " --reason real"))
+                .contains("may be forged");
+        gateway.advance(Duration.ofMinutes(1));
+        assertThat(gateway.get("/api/v1/alerts").body()).contains("maybe-forged");
+
+        run("deliveries release " + task("evt_A") + " --reason real");
+        gateway.advance(Duration.ofMinutes(10));
+        assertThat(gateway.get("/api/v1/alerts").body()).doesNotContain("maybe-forged");
+    }
+
+    @Test
     void aResendKeepsTheFirstDeliveryInTheTimeline() throws Exception {
         start(CONFIG);
         pay("A");

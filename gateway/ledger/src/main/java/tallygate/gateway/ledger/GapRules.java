@@ -45,7 +45,6 @@ public final class GapRules {
 
     private static Map<String, Gap> ofPeriod(List<Fact> facts, Balance balance) {
         if (balance.positions().size() < 2
-                && !hasVoidedCollection(facts)
                 && facts.stream().noneMatch(fact -> fact.announcement().isOfMoney() || isOutgoingTotal(fact))) {
             return Map.of();
         }
@@ -222,8 +221,7 @@ public final class GapRules {
 
     /**
      * The latest refund, if more was refunded in a currency than collected. A chargeback may come on top of a refund.
-     * A provider may refund in a currency that the payment lacks, but an operator who does so has probably mistyped. A
-     * refund without any collection belongs to an older payment, unless the collection was voided.
+     * A provider may refund in a currency that the payment lacks, but an operator who does so has probably mistyped.
      */
     private Optional<Fact> excessRefund() {
         Map<String, Long> collected = new HashMap<>();
@@ -246,17 +244,11 @@ public final class GapRules {
                                 .map(Money::currency)
                                 .filter(currency -> collected.containsKey(currency)
                                         ? refunded.getOrDefault(currency, 0L) > collected.get(currency)
-                                        : (collected.isEmpty()
-                                                        ? hasVoidedCollection(all)
-                                                        : position.source().isAdjustment())
+                                        : !collected.isEmpty()
+                                                && position.source().isAdjustment()
                                                 && refunded.getOrDefault(currency, 0L) > 0)
                                 .isPresent())
                 .map(Position::source)
                 .findFirst();
-    }
-
-    private static boolean hasVoidedCollection(List<Fact> facts) {
-        return facts.stream()
-                .anyMatch(fact -> fact.collects() && fact.admission().state() == Fact.Admission.State.VOIDED);
     }
 }

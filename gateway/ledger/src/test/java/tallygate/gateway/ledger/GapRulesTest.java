@@ -113,16 +113,6 @@ class GapRulesTest {
     }
 
     @Test
-    void aRefundThatOutlivesItsVoidedPaymentIsReported() {
-        FactBuilder refund = effect("refunded:1", 600);
-
-        assertThat(gaps(paid().state(State.VOIDED, ""), refund)).containsExactly("refunded:1 EXCESS_REFUND");
-        assertThat(gaps(paid().state(State.HELD, ""), refund)).isEmpty();
-        assertThat(gaps(paid().state(State.VOIDED, ""), paid().id("real"), refund))
-                .isEmpty();
-    }
-
-    @Test
     void anOpeningFactSuppliesOrderAndTargetButIsNotEntered() {
         FactBuilder old = paid().order("A").source(Source.OPENING);
         FactBuilder dispute = effect("charged-back:d", 400).source(Source.OPENING);

@@ -321,14 +321,23 @@ public final class BookingPlanner {
                             .anyMatch(other -> other.admission().carrierEvent().equals(old.eventId()))) {
                 settled.add(LedgerFindings.reportedAfterVoid(tasks.getLast(), "", old.eventId()));
             }
-            if (old.isVoided()
-                    && balance.admits(old.eventId())
-                    && before.facts().stream().anyMatch(other -> takesMoney(other) && collectsFor(old, other))) {
+            if (old.isVoided() && hasEndedRefundOfVoided(old)) {
                 settled.add(LedgerFindings.refundOfVoided(
                         tasks.getLast(), "", old.eventId(), tasks.getLast().id()));
             }
         }
         return settled;
+    }
+
+    /** Whether a voided payment had a refund, and now either counts again or has none left. */
+    private boolean hasEndedRefundOfVoided(Fact voided) {
+        Map<EffectKey, Entry> earlier = EntryRules.standing(before.entries());
+        return before.facts().stream()
+                        .anyMatch(other -> collectsFor(voided, other) && takesMoney(other, balanceBefore, earlier))
+                && (balance.admits(voided.eventId())
+                        || facts.all().stream()
+                                .noneMatch(
+                                        other -> collectsFor(voided, other) && takesMoney(other, balance, standing)));
     }
 
     private Stream<Gap> newGaps() {
@@ -483,19 +492,19 @@ public final class BookingPlanner {
         }
     }
 
-    /** Money cannot go back that never came, so either the void or this event is wrong. */
+    /** Money cannot go back that never came, so either the void or this event is wrong. Either may come first. */
     private void reportIfRefundOfVoided(TaskDraft draft) {
         String event = draft.fact.eventId();
         if (draft.info().route().isOnAdditionalRoute()
                 || draft.fact.isAdjustment()
                 || draft.fact.source().isHistory()
-                || balanceBefore.admits(event)
                 || gaps.containsKey(event)
-                || !takesMoney(draft.fact)) {
+                || !takesMoney(draft.fact, balance, standing)) {
             return;
         }
-        before.facts().stream()
+        facts.all().stream()
                 .filter(old -> collectsFor(old, draft.fact) && old.isVoided() && !old.isAdjustment())
+                .filter(voided -> !balanceBefore.admits(event) || balanceBefore.admits(voided.eventId()))
                 .filter(_ -> facts.all().stream()
                         .noneMatch(other -> collectsFor(other, draft.fact) && balance.admits(other.eventId())))
                 .findFirst()
@@ -506,7 +515,7 @@ public final class BookingPlanner {
                         LedgerFindings.refundOfVoided(draft.task, draft.order, voided.eventId(), voided.task())));
     }
 
-    private boolean takesMoney(Fact fact) {
+    private static boolean takesMoney(Fact fact, Balance balance, Map<EffectKey, Entry> standing) {
         return balance.admits(fact.eventId())
                 && fact.report()
                         .map(report -> standing.get(report.effect()))

@@ -118,12 +118,12 @@ class HistoryViewTest {
                                 "/tasks?route=mail&attempted=2026-11-29T17:00:00Z/2026-11-29T18:00:00Z"),
                         new HistoryView.Note(
                                 "11-30 02:00–04:00",
-                                "Route orders was slow: 30 of 34 deliveries took over a minute, and none over 10 min."
+                                "Route orders had delays: 30 of 34 deliveries took over a minute, and none over 10 min."
                                         + " Failed attempts: 52.",
                                 "/tasks?route=orders&attempted=2026-11-29T18:00:00Z/2026-11-29T20:00:00Z"),
                         new HistoryView.Note(
                                 "11-30 05:00–06:00",
-                                "Route orders was slow: 1 of 1 delivery took over a minute, and none over 10 min."
+                                "Route orders had delays: 1 of 1 delivery took over a minute, and none over 10 min."
                                         + " Failed attempts: 0.",
                                 "/tasks?route=orders&attempted=2026-11-29T21:00:00Z/2026-11-29T22:00:00Z"));
     }
