@@ -20,6 +20,8 @@ WARM_COMPILER_SHARE = 0.1  # of its CPU time; a JVM that compiles more is not wa
 FIRST_SENDING_SHARE = 0.1
 SENDING_SECONDS_MIN = 0.5
 FIRST_SECONDS = 20  # after a restart
+SETTLED_CORES = 0.15
+SETTLING_CHECKS_MAX = 15
 QUIET_SECONDS = 0.2  # twice the delay of nginx's log
 
 
@@ -82,10 +84,21 @@ def drain(servers: Servers, service: Service) -> Usage:
     return end
 
 
+def settle(servers: Servers) -> None:
+    """Waits briefly for what the last round has left behind, such as a purge or a compaction, so that the next service does not pay for it."""
+    for _ in range(SETTLING_CHECKS_MAX):
+        before = servers.cpu_seconds()
+        time.sleep(QUIET_SECONDS)
+        if servers.cpu_seconds() - before <= SETTLED_CORES * QUIET_SECONDS:
+            return
+
+
 def measure(servers: Servers, service: Service, label: str, amounts: dict[int, int], seconds: float, repeat: int = 0) -> Round:
     """Sends the requests, or repeats the first so many, and waits until all is done. Exits unless the receiver has the amount sent."""
     if service.sending_share:
         seconds = max(SENDING_SECONDS_MIN, seconds * service.sending_share)
+    if label not in ('cold', 'restarted', 'new', 'duplicates'):  # those are measured right after a start
+        settle(servers)
     compiled = service.compiler_seconds()
     start = usage(servers, service)
     sent, acknowledged, p99 = send(service, servers.connections, seconds, repeat or max(amounts))

@@ -95,7 +95,8 @@ def throughput(servers: Servers, options: argparse.Namespace) -> None:
     rivals = [start_rival(servers, name, scenario, options) for name in options.against if name in RIVALS]
     if options.earlier:
         servers.empty_schema('earlier')
-        rivals.append(servers.gateway('earlier', scenario.endpoint, configuration(servers, 'earlier', options), home=options.earlier))
+        home = servers.copy_with_handlers(options.earlier, 'earlier-home') if options.handler else options.earlier
+        rivals.append(servers.gateway('earlier', scenario.endpoint, configuration(servers, 'earlier', options), home=home))
     rivals += products.start(servers, options)
     if options.rounds == 0:
         return
@@ -199,8 +200,6 @@ def parse_options() -> argparse.Namespace:
     if options.original and (options.handler or not is_stripe):
         parser.error('--original takes Stripe events, and no --handler')
     if options.handler:
-        if options.earlier:
-            parser.error('--handler takes no --earlier; run that version with --home')
         if options.scenario not in ('stripe', 'wechatpay-v3') or set(options.against) - {'spring', 'balances'}:
             parser.error('--handler takes stripe or wechatpay-v3, and no rival but spring or balances')
     elif 'balances' in options.against:

@@ -138,6 +138,7 @@ class Servers:
     def __init__(self, cleanup: ExitStack, home: Path, kept_data: Path | None, is_distant: bool, connections: int) -> None:
         self.connections = connections  # over which each service gets its webhooks
         self.cleanup, self.home, self.books = cleanup, home, receiver.Books()
+        self.started: list[Service] = []
         self.shops: dict[str, str] = {}  # the schema of each service that runs the shop's transaction
         data, port = kept_data or Path.cwd() / 'db', unused_port()
         options = ['--no-defaults', f'--user={getpass.getuser()}', f'--datadir={data}', f'--tmpdir={Path.cwd()}']
@@ -168,7 +169,12 @@ class Servers:
     def start(self, service: Service) -> Service:
         self.cleanup.callback(service.stop)
         service.start()
+        self.started.append(service)
         return service
+
+    def cpu_seconds(self) -> float:
+        """Of all that are running."""
+        return sum(service.cpu_seconds() for service in self.started if not service.nodes and service.process and service.process.poll() is None)
 
     def receiver_url(self, name: str) -> str:
         return f'http://127.0.0.1:{self.receiver.port}/{name}'
@@ -186,12 +192,17 @@ class Servers:
         return 'routes: ' + json.dumps({'stripe': {'handler': self.http_handler(name), **settings}})
 
     def install_handlers(self) -> None:
-        """Switches to a copy of the distribution that has this folder's handlers in lib/ext."""
-        self.home = shutil.copytree(self.home, Path.cwd() / 'home')
-        subprocess.check_call([java() + 'c', '-proc:none', '-cp', f'{self.home}/lib/*:{self.home}/lib/receiver/*', '-d', 'handlers', *HERE.glob('*Handler.java'),
+        self.home = self.copy_with_handlers(self.home, 'home')
+
+    @staticmethod
+    def copy_with_handlers(distribution: Path, name: str) -> Path:
+        """Makes a copy of the distribution that has this folder's handlers in lib/ext."""
+        home = shutil.copytree(distribution, Path.cwd() / name)
+        subprocess.check_call([java() + 'c', '-proc:none', '-cp', f'{home}/lib/*:{home}/lib/receiver/*', '-d', 'handlers', *HERE.glob('*Handler.java'),
                                SPRING.parent / 'src/main/java/tallygate/baselines/OrderBooking.java'])
-        (self.home / 'lib/ext').mkdir(exist_ok=True)
-        shutil.move(shutil.make_archive('handlers', 'zip', 'handlers'), self.home / 'lib/ext/handlers.jar')
+        (home / 'lib/ext').mkdir(exist_ok=True)
+        shutil.move(shutil.make_archive('handlers', 'zip', 'handlers'), home / 'lib/ext/handlers.jar')
+        return home
 
     def handler_route(self, name: str, pool_size: int, is_probed: bool = False) -> str:
         schema = self.shops[name] = name + '_shop'
