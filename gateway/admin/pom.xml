@@ -52,6 +52,7 @@
     </dependency>
     <dependency><groupId>tallygate</groupId><artifactId>tallygate-saga</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel-reader</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

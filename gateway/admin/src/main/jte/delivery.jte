@@ -41,7 +41,7 @@
 <dt>${context.text("common.route")}</dt><dd><a href="/lanes"><bdi>${context.truncate(task.route(), 64)}</bdi></a></dd>
 <dt>${context.text("order.event-id")}</dt><dd><code>${context.truncate(task.eventId(), 300)}</code> <button type="button" class="copy" data-copy="${task.eventId()}" aria-label="${context.text("order.copy-event-id")}"></button></dd>
 <dt>${context.text("order.transaction-id")}</dt><dd>@if(task.providerTxnId().isEmpty())–@else<code>${context.truncate(task.providerTxnId(), 300)}</code> <button type="button" class="copy" data-copy="${task.providerTxnId()}" aria-label="${context.text("order.copy-transaction-id")}"></button>@endif</dd>
-<dt>${context.text("common.received")}</dt><dd><time datetime="${task.createdAt().toString()}">${context.time(task.createdAt())}</time>, <span class="faint">${context.ago(task.createdAt())}</span></dd>
+<dt>${context.text("common.stored")}</dt><dd><time datetime="${task.createdAt().toString()}">${context.time(task.createdAt())}</time>, <span class="faint">${context.ago(task.createdAt())}</span></dd>
 <dt>${context.text("common.attempts")}</dt><dd>${task.attempts()} </dd>
 @if((row.payment().booking().awaitsBooking() || task.status().equals("compensated")) && task.amountMinor().isPresent())<dt>${context.text("order.stated-amount")}</dt><dd>${context.money(task.amountMinor(), context.truncate(row.currency(), 16))}</dd>@endif
 @if(task.effectKey().isPresent())<dt>${context.text("order.effect")}</dt><dd><code>${context.truncate(task.effectKey().get(), 200)}</code></dd>@endif

@@ -526,6 +526,40 @@ class AnswerFlowTest {
         assertThat(gateway.column(open)).isEmpty();
     }
 
+    @Test
+    void aVoidedAdjustmentDoesNotDateItsPayment() throws Exception {
+        start("");
+        gateway.advance(Duration.ofMinutes(5));
+        shop.intent("A", 4400);
+        gateway.runUntilIdle();
+        String payment = shop.task("intent_A");
+        List<String> paidAt = gateway.get("/api/v1/payments").json().findValuesAsText("occurredAt");
+        gateway.command("ledger", "void", payment, "--reason", "wrong amount");
+        gateway.advance(ofSeconds(15));
+        String adjust = "ledger adjust --endpoint shop --order A --kind paid --amount 40 --currency EUR --payment pi_A"
+                + " --reason corrected --at ";
+        assertThat(gateway.command((adjust + gateway.now().minusSeconds(120)).split(" "))
+                        .exit())
+                .isZero();
+        gateway.advance(ofSeconds(15));
+
+        gateway.command(
+                "ledger",
+                "void",
+                gateway.column("SELECT task_id FROM ledger_entry WHERE delta_minor = 4000")
+                        .getFirst(),
+                "--reason",
+                "it was right");
+        gateway.advance(ofSeconds(15));
+        gateway.command("ledger", "adjust", "--undo-void", payment, "--reason", "it was right");
+        gateway.advance(ofSeconds(15));
+
+        assertThat(gateway.ledger()).isEqualTo(Map.of("A", 4400L));
+        assertThat(gateway.get("/api/v1/payments").json().findValuesAsText("occurredAt"))
+                .hasSize(1)
+                .isEqualTo(paidAt);
+    }
+
     private void resolveAFailedPayment() throws Exception {
         start("");
         gateway.receiver().respond("/orders", 422);

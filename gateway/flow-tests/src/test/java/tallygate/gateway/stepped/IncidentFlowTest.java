@@ -407,9 +407,9 @@ class IncidentFlowTest {
         pass(1);
         assertThat(gateway.get("/").body())
                 .contains("Failure rate <strong>25.0%<", "3 delivered, 1 failed")
-                .containsPattern("attempt <strong>[\\d,]+ ms<");
+                .containsPattern("Mean delay <strong>[\\d,]+ ms<");
 
         pass(10);
-        assertThat(gateway.get("/").body()).contains("Failure rate <strong>–<", "attempt <strong>–<");
+        assertThat(gateway.get("/").body()).contains("Failure rate <strong>–<", "Mean delay <strong>–<");
     }
 }

@@ -12,7 +12,7 @@ import tallygate.gateway.task.TaskId;
 /**
  * One payment in a list.
  *
- * @param time of its first entry
+ * @param time of its first entry that has not been reversed, or of its first if all have
  * @param order that of its latest entry; empty if no event has named one
  * @param task one that shows the payment's events; empty if it has none
  */

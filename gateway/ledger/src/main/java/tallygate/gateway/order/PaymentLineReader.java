@@ -3,6 +3,7 @@ package tallygate.gateway.order;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -169,8 +170,13 @@ final class PaymentLineReader {
 
     private static PaymentLine line(Hit hit, Payment payment, Map<TaskId, RouteDelivery> tasks) {
         List<Entry> entries = payment.entries();
+        Collection<Entry> standing = EntryRules.standing(entries).values();
         return new PaymentLine(
-                entries.stream().map(Entry::time).min(Comparator.naturalOrder()).orElseThrow(),
+                (standing.isEmpty() ? entries : standing)
+                        .stream()
+                                .map(Entry::time)
+                                .min(Comparator.naturalOrder())
+                                .orElseThrow(),
                 hit.account(),
                 hit.provider(),
                 hit.paymentId(),
