@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.handler.LateResults;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.encryption.Compression;
+import tallygate.gateway.encryption.PayloadCipher;
 import tallygate.gateway.forwarding.StaleSignatures;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.LeasedTask;
@@ -29,6 +31,8 @@ import tallygate.signature.Reason;
 final class DiscardingStore implements IntakeStore, WorkStore, RejectedStore, StaleSignatures {
     @Override
     public List<Insertion> insert(List<NewTask> batch, long owner, Duration lease) {
+        // The real store compresses each request through a foreign call, which is slow until it is compiled.
+        batch.forEach(task -> Compression.compress(PayloadCipher.pack(task.request(), Optional.empty())));
         return batch.stream()
                 .<Insertion>map(task -> task.needsBooking()
                         ? new Insertion.Unbooked(task.awaitingBooking())
