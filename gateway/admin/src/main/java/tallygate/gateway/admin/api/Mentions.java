@@ -102,15 +102,18 @@ public final class Mentions {
     }
 
     private void findRejected(String id, Messages text, List<Mention> found) {
-        Pattern whole = Pattern.compile("(?<![\\w-])(" + Pattern.quote(id) + "|"
-                + Pattern.quote(URLEncoder.encode(id, StandardCharsets.UTF_8)) + ")(?![\\w-])");
+        String encoded = URLEncoder.encode(id, StandardCharsets.UTF_8);
+        Pattern whole =
+                Pattern.compile("(?<![\\w-])(" + Pattern.quote(id) + "|" + Pattern.quote(encoded) + ")(?![\\w-])");
         long before = Long.MAX_VALUE;
         for (int read = 0; read < REJECTED_MAX && found.size() < 3 * SHOWN_MAX; read += REJECTED_PAGE) {
             List<RejectedRequest> page = rejected.list("", before, REJECTED_PAGE);
             for (RejectedRequest one : page) {
                 RawRequest request = one.rejection().request();
                 String content = request.target() + " " + new String(request.body(), StandardCharsets.UTF_8);
-                if (whole.matcher(content).find()) {
+                // The pattern is slow on a long body, and hardly any body has the id at all.
+                if ((content.contains(id) || content.contains(encoded))
+                        && whole.matcher(content).find()) {
                     found.add(new Mention(
                             "rejected-webhook",
                             one.rejection().endpoint(),
