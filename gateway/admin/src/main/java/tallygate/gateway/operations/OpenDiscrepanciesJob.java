@@ -217,7 +217,7 @@ public final class OpenDiscrepanciesJob {
     private static String nameOf(String kind, Language language) {
         Messages labels = Messages.of("console", language);
         String key = "discrepancy-kind." + DiscrepancyKind.shownAs(kind);
-        return labels.has(key) ? kind + ", " + labels.get(key) : kind;
+        return labels.has(key) ? labels.get(key) : kind;
     }
 
     private static boolean isDue(DiscrepancyStore.Count count) {

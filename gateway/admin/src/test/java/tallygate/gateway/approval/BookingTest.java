@@ -138,7 +138,9 @@ class BookingTest extends BookingRig<LedgerStoreRig> {
         TestApprovals.off(rig.connections()).request(new VoidEvent(paid), OPERATOR, "forged");
         bookDue();
         assertThat(deliverAll()).as("its undelivered sibling goes with it").containsExactly("-100 on B");
-        assertThat(discrepancies("unbooked-event")).isZero();
+        assertThat(discrepancies("unbooked-event"))
+                .as("its refund stays, and is reported")
+                .isOne();
         assertThatThrownBy(() -> TestApprovals.off(rig.connections()).request(new VoidEvent(paid), OPERATOR, "again"))
                 .hasMessageContaining("already voided");
     }

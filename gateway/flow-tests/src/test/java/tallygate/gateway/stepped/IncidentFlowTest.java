@@ -172,7 +172,7 @@ class IncidentFlowTest {
                 .toList();
         assertThat(told).map(alert -> alert.path("subject").asText()).containsExactly("reconcile", "reconcile");
         assertThat(told.getLast().at("/incident/title").asText())
-                .startsWith("Decision needed for orders: success-doubted")
+                .startsWith("Decision needed for orders: a successful response may report an error")
                 .endsWith("(2 orders, EUR 90.00)");
         assertThat(told.getLast().at("/incident/newestOrder").asText()).isEqualTo("A2");
         assertThat(told.getLast().path("text").asText())
@@ -180,7 +180,8 @@ class IncidentFlowTest {
         for (String page : List.of("/", "/alerts")) {
             assertThat(gateway.get(page).body())
                     .contains(
-                            "Decision needed for orders: success-doubted", "Decision needed for apps: success-doubted");
+                            "Decision needed for orders: a successful response may report an error",
+                            "Decision needed for apps: a successful response may report an error");
         }
     }
 

@@ -121,7 +121,7 @@ public final class ReportStore {
 
     /** The two halves of {@link #changedDays}. A delivery that is merely retried does not count as a change. */
     private static final String CHANGED_DAYS = """
-        SELECT d.source, d.bill_day, MAX(IF(c.changed_at > d.seen_at, c.changed_at, NULL))  AS last_change
+        SELECT d.source, d.bill_day, MAX(IF(c.changed_at > d.seen_at, c.changed_at, NULL)) AS last_change
           FROM (SELECT o.id, GREATEST(
                        COALESCE((SELECT MAX(t.updated_at) FROM async_task t FORCE INDEX (k_biz) WHERE t.biz_id = o.biz_id AND o.biz_id <> '' AND %1$s), o.seen_at),
                        COALESCE((SELECT t.updated_at FROM async_task t WHERE t.id = o.task_id AND %1$s), o.seen_at),
@@ -143,7 +143,7 @@ public final class ReportStore {
 
     /** A day may lie 14 hours either side of UTC. */
     private static final String WITH_LATE_ENTRIES = """
-        SELECT c.source, c.bill_day, MAX(h.last_entered_at)  AS last_change
+        SELECT c.source, c.bill_day, MAX(h.last_entered_at) AS last_change
           FROM (SELECT hour_number, last_entered_at FROM ledger_hour FORCE INDEX (k_entered)
                  WHERE last_entered_at > UTC_TIMESTAMP(3) - INTERVAL 1 DAY) h
           JOIN (SELECT source, bill_day, MAX(confirmed_at) AS confirmed_at FROM completeness_certificate
