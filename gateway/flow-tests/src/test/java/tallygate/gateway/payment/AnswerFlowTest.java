@@ -938,12 +938,12 @@ class AnswerFlowTest {
         assertThat(gateway.command(undo).err()).contains("take that answer back");
         gateway.advance(ofSeconds(10));
         assertThat(received()).isEqualTo(before);
-        assertThat(order("A")).doesNotContain("undo-void").contains(page(kind), "take that answer back");
+        assertThat(order("A")).doesNotContain("action=undo-void").contains(page(kind), "take that answer back");
 
         press(page(kind), "The shop does not have it after all");
         assertThat(Console.text(console.get(page(kind)).body())).contains("voided", "undo it on the order's page");
         assertThat(order("A")).doesNotContain("take that answer back");
-        assertThat(order("A")).contains("undo-void");
+        assertThat(order("A")).contains("action=undo-void");
         assertThat(gateway.command(undo).err()).isEmpty();
         gateway.advance(ofMinutes(4));
         assertThat(received()).isEqualTo(Map.of("A", 3800L));
