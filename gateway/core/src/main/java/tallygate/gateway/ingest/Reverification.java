@@ -136,7 +136,7 @@ public final class Reverification {
             case VerificationResult.Genuine genuine -> {
                 ReverificationResult result = storeEvents(activeEndpoint, rejection, genuine);
                 if (result instanceof ReverificationResult.Taken) {
-                    activeEndpoint.meters().signedEarlierWith(genuine.keyId(), rejection.arrivedAt());
+                    activeEndpoint.meters().signedWith(genuine.keyId(), rejection.arrivedAt());
                 }
                 yield result;
             }

@@ -138,24 +138,21 @@ public final class EndpointMeters {
         return Map.copyOf(counters);
     }
 
-    /** A key that is not among the endpoint's own, such as one that came with the request, is not counted. */
-    public void signedWith(String keyId, Instant at) {
-        lastVerifiedMillis.setOpaque(at.toEpochMilli());
+    /**
+     * Counts a verified callback. It may be older than the latest, if it was rejected at first and has been verified
+     * again. A key that is not among the endpoint's own, such as one that came with the request, is not counted.
+     */
+    public void signedWith(String keyId, Instant arrivedAt) {
+        keepLatest(lastVerifiedMillis, arrivedAt.toEpochMilli());
         KeyMeter meter = byKey.get(keyId);
         if (meter != null) {
             meter.callbacks().increment();
-            meter.lastMillis().setOpaque(at.toEpochMilli());
+            keepLatest(meter.lastMillis(), arrivedAt.toEpochMilli());
         }
     }
 
-    /** Counts a rejected callback that has now been verified. Later callbacks keep their place as the latest. */
-    public void signedEarlierWith(String keyId, Instant arrivedAt) {
-        lastVerifiedMillis.accumulateAndGet(arrivedAt.toEpochMilli(), Math::max);
-        KeyMeter meter = byKey.get(keyId);
-        if (meter != null) {
-            meter.callbacks().increment();
-            meter.lastMillis().accumulateAndGet(arrivedAt.toEpochMilli(), Math::max);
-        }
+    private static void keepLatest(AtomicLong latest, long millis) {
+        latest.accumulateAndGet(millis, Math::max);
     }
 
     /** Callbacks verified with this key since startup, and the time of the latest. */
@@ -225,11 +222,11 @@ public final class EndpointMeters {
 
     /** Keeps each key's last use across a reload; the counters live in the registry already. */
     public void continueFrom(EndpointMeters previous) {
-        lastVerifiedMillis.accumulateAndGet(previous.lastVerifiedMillis.get(), Math::max);
+        keepLatest(lastVerifiedMillis, previous.lastVerifiedMillis.get());
         previous.byKey.forEach((id, before) -> {
             KeyMeter meter = byKey.get(id);
             if (meter != null) {
-                meter.lastMillis().accumulateAndGet(before.lastMillis().get(), Math::max);
+                keepLatest(meter.lastMillis(), before.lastMillis().get());
             }
         });
     }

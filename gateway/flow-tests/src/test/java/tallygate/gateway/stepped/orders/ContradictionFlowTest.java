@@ -2,16 +2,19 @@ package tallygate.gateway.stepped.orders;
 
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import tallygate.gateway.stepped.SteppedGateway;
@@ -65,22 +68,27 @@ class ContradictionFlowTest {
         assertThat(shop.discrepancies()).isEmpty();
     }
 
-    static List<String> providers() {
-        return OrderProvider.ALL;
+    static Stream<Arguments> providersAndOrders() {
+        return OrderProvider.ALL.stream().flatMap(name -> Stream.of(arguments(name, true), arguments(name, false)));
     }
 
     @ParameterizedTest
-    @MethodSource("providers")
-    void aRefundOfAVoidedPaymentIsReportedUntilTheVoidIsUndone(String name) throws Exception {
+    @MethodSource("providersAndOrders")
+    void aRefundOfAVoidedPaymentIsReportedUntilTheVoidIsUndone(String name, boolean isVoidFirst) throws Exception {
         OrderProvider till = open(name);
         till.notifyPayment("A");
         gateway.advance(ofSeconds(3));
         String task = "/tasks/" + gateway.number("SELECT task_id FROM ledger_entry");
-        post(task + "/void", "");
-        gateway.advance(ofSeconds(3));
-
+        if (isVoidFirst) {
+            assertThat(post(task + "/void", "")).isEqualTo(200);
+            gateway.advance(ofSeconds(3));
+        }
         till.refundInFull("A");
         till.notifyRefund("A");
+        if (!isVoidFirst) {
+            gateway.advance(ofSeconds(3));
+            assertThat(post(task + "/void", "")).isEqualTo(200);
+        }
         // Alipay's running total is reported as a gap, which first waits for further events.
         gateway.advance(Duration.ofMinutes(11));
 
