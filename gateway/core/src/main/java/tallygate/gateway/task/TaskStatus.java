@@ -1,27 +1,28 @@
 package tallygate.gateway.task;
 
-/** The five values of {@code async_task.status}. {@link TaskState} is finer, and {@link TaskEvent} has the transitions. */
+/**
+ * How far the delivery of one event to one route has come: the column {@code async_task.status}. {@link TaskState} also
+ * tells why a task waits, and {@link TaskEvent} lists the transitions.
+ */
 public enum TaskStatus {
-    /** Waits to be claimed at its due time, or is held. */
+    /** The task waits for its next attempt, or for an operator to release it. */
     PENDING(0),
-    /** Leased until {@code next_retry_time}; after that another node may claim it. */
+    /** A node is making an attempt. If that node dies, another takes over at {@code next_retry_time}. */
     PROCESSING(1),
     /**
-     * The task was delivered, or it was <em>suppressed</em>: not sent, because another task delivers the same movement
-     * to its route. Example: two events report one payment of 50.00. One task is delivered, and the other is
-     * suppressed.
+     * The receiver has what this task reports; users see "delivered". Either the task was sent, or it did not have to
+     * be: of two events that report one payment of 50.00, only one is sent, and both tasks end with this status.
      */
     SUCCESS(2),
     /**
-     * Retries are exhausted or the failure is permanent. The task needs an operator, or a late {@code done}: the
-     * receiver's report of success, which comes when no attempt waits for it. Example: a queue's consumer reports
-     * {@code done} after the last attempt has timed out, and the task becomes {@link #SUCCESS}.
+     * The gateway has stopped trying, because the retries are used up or the receiver has refused for good. An operator
+     * retries or resolves the task. It also becomes {@link #SUCCESS} if the receiver later reports that it has booked.
      */
     FAILED(3),
     /**
-     * The task has ended without a successful attempt. Despite the name, this is not a saga's compensation, and the
-     * status does not mean that anything was undone at the receiver. Examples: an operator resolves a failed task,
-     * booking withdraws a task whose entry was voided, or the route does not select the payment.
+     * The task was closed without a successful attempt; users see "resolved". For example, an operator has booked the
+     * payment in the shop by hand, or has voided it, or the route does not select it. Nothing was undone at the
+     * receiver. The name is the one that the table's documentation and the API use.
      */
     COMPENSATED(4);
 

@@ -11,7 +11,7 @@ import tallygate.gateway.task.TaskStatus;
 /**
  * Translates the stored decisions about which routes have a payment to the present configuration, so that its later
  * events follow it. Decisions are stored by route name, and only for routes with a {@code select} condition. Example:
- * the main route {@code shop} took a payment and is renamed to {@code eu}. {@link #complete} gives its decision to
+ * the main route {@code shop} took a payment and is renamed to {@code eu}. {@link #inPresentNames} gives its decision to
  * {@code eu}, which so gets the refund. A route that got the payment before it had a condition counts as having
  * selected it.
  *
@@ -30,10 +30,10 @@ record EarlierDecisions(String main, Set<String> formerMains, Set<String> served
                         stored.keySet().stream()
                                 .filter(name -> name.startsWith(MAIN_MARK))
                                 .map(name -> name.substring(MAIN_MARK.length())))
-                .filter(name -> !routes.fed().contains(name))
+                .filter(name -> !routes.all().contains(name))
                 .collect(Collectors.toSet());
         // An expired carrier was delivered if nothing was ever decided about its payment.
-        Set<String> served = routes.byRoute().keySet().stream()
+        Set<String> served = routes.conditions().keySet().stream()
                 .filter(route -> !stored.containsKey(route))
                 .filter(route -> payment.carriers().stream()
                         .filter(carrier -> carrier.scope().equals(routes.scopeOf(route)))
@@ -60,7 +60,7 @@ record EarlierDecisions(String main, Set<String> formerMains, Set<String> served
         return marked;
     }
 
-    Map<String, Decision> complete(Map<String, Decision> stored) {
+    Map<String, Decision> inPresentNames(Map<String, Decision> stored) {
         Map<String, Decision> decisions = new HashMap<>(stored);
         decisions.keySet().removeIf(name -> name.startsWith(MAIN_MARK));
         for (String former : formerMains) {

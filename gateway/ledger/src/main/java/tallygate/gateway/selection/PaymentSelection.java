@@ -1,15 +1,12 @@
 package tallygate.gateway.selection;
 
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import tallygate.callback.Outcome;
 import tallygate.callback.Sentence;
@@ -32,21 +29,19 @@ import tallygate.gateway.task.work.LeasedHandler;
 
 /**
  * Applies a route's {@code select} condition just before a task is delivered, so that intake and booking do not depend
- * on it. It decides for the whole payment and all routes of the endpoint at once, by {@link SelectionRules}, and stores
- * the decisions. The task is delivered if its route is selected. The verdict {@code Wait} parks it until a later event
- * brings the fields that the condition reads, and {@code Failed} fails it. If the route declines, or the payment is
- * {@code TakenBy} another, it ends as ignored. Money that no route gets opens a {@code not-selected} discrepancy.
+ * on it. {@link SelectionRules} decide for the whole payment. This class turns their verdict into what becomes of the
+ * task: it is delivered, waits for a later event, fails, or ends as ignored.
  *
- * <p>A route decides <em>by default</em> if the payment's own events still lack the fields when its wait is over.
- * Example: route A selects {@code payload.site == 'eu'}, and B {@code payload.site != 'eu'}. A charge without a site
- * waits, and B then takes it by default. If a later event says {@code eu}, the payment stays with B. A's task is
- * ignored, and opens {@code selection-conflict} because B's decision {@code wasByDefault}.
+ * <p>Ignoring money can be a mistake, so two cases open a discrepancy. {@code not-selected}: no route wants the
+ * payment. {@code selection-conflict}: the payment has gone to a route that no longer exists, or to one that had to
+ * decide without the fields of its condition, and a later event shows that it belongs to this one.
  */
 public final class PaymentSelection {
     private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
 
     private final StoredPayments payments;
     private final SelectionStore store;
+    private final RouteVerdicts.Decider decider;
     private final DiscrepancyStore discrepancies;
     private final BiFunction<String, String, SelectingRoutes> routes;
 
@@ -58,6 +53,7 @@ public final class PaymentSelection {
             BiFunction<String, String, SelectingRoutes> routes) {
         this.payments = payments;
         this.store = store;
+        this.decider = new RouteVerdicts.Decider(payments, store);
         this.discrepancies = discrepancies;
         this.routes = routes;
     }
@@ -67,10 +63,9 @@ public final class PaymentSelection {
         try {
             Payment payment = payments.find(task.source(), task.payment());
             Map<String, Decision> stored = store.decisions(payment.taskIds());
-            Optional<Outcome> withheld =
-                    stored.getOrDefault(task.route(), Decision.NOT_SELECTED).isSelected()
-                            ? Optional.empty()
-                            : screen(task, payment, stored);
+            boolean hasPayment =
+                    stored.getOrDefault(task.route(), Decision.NOT_SELECTED).isSelected();
+            Optional<Outcome> withheld = hasPayment ? Optional.empty() : decide(task, payment, stored);
             if (withheld.isEmpty() && isMovedWebhook(task, payment)) {
                 store.bookAgain(task.lease(), task.route());
                 return Optional.of(LeasedHandler.ENDED_WITHOUT_CALL);
@@ -86,77 +81,80 @@ public final class PaymentSelection {
      * booking, which cancels it and asks an operator to correct the shop, but only once the route has selected it.
      */
     private boolean isMovedWebhook(LeasedTask task, Payment payment) {
-        return payment.isDecided()
-                && task.payment().route().forwardsOriginal()
-                && Optional.ofNullable(routes.apply(task.endpoint(), task.route())
-                                .byRoute()
-                                .get(task.route()))
-                        .filter(SelectingRoutes.Selector::sendsOriginal)
-                        .isPresent()
+        if (!payment.isDecided() || !task.payment().route().forwardsOriginal()) {
+            return false;
+        }
+        SelectingRoutes.Selector own =
+                routes.apply(task.endpoint(), task.route()).conditions().get(task.route());
+        return own != null
+                && own.sendsOriginal()
                 && payment.factOf(task.lease().id().value())
                         .filter(fact -> new ProvidersOrders(payment.facts()).isMoved(fact.eventId()))
                         .isPresent();
     }
 
-    private Optional<Outcome> screen(LeasedTask task, Payment payment, Map<String, Decision> stored) {
+    private Optional<Outcome> decide(LeasedTask task, Payment payment, Map<String, Decision> stored) {
         SelectingRoutes selecting = routes.apply(task.endpoint(), task.route());
-        SelectingRoutes.Selector own = selecting.byRoute().get(task.route());
+        SelectingRoutes.Selector own = selecting.conditions().get(task.route());
         if (own == null) {
-            // A reload has taken the route's condition away, or else the whole route, while the task was claimed. fed()
-            // has all routes of the endpoint, and this one as long as it is configured.
-            return selecting.fed().contains(task.route())
+            // Since the task was claimed, a reload has removed the route's condition, or the whole route.
+            return selecting.all().contains(task.route())
                     ? Optional.empty()
                     : Optional.of(new Outcome.Park(Sentence.of("outcome.select-route-gone"), PAUSE_MIN));
         }
-        TaskId id = task.lease().id();
-        // members() are the payment's tasks. A task that belongs to no payment has no later event to wait for.
-        Set<String> waiting = selecting.byRoute().entrySet().stream()
-                .filter(route -> !payment.members().isEmpty()
-                        && task.age().compareTo(route.getValue().waitMax()) < 0)
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
         boolean hasEffect = !task.payment().ledger().effect().isEmpty();
         var earlier = EarlierDecisions.of(selecting, payment, stored, payments);
-        Map<String, Verdict> verdicts = decide(selecting, payment, earlier, id, waiting, hasEffect);
-        Verdict verdict = verdicts.getOrDefault(task.route(), new Verdict.Wait());
-        if (isSelected(verdict)) {
+        RouteVerdicts verdicts = decider.decide(
+                selecting, payment, earlier, task.lease().id(), routesThatMayWait(task, payment, selecting), hasEffect);
+        if (verdicts.isSelectedBy(task.route())) {
             return Optional.empty();
         }
+        Verdict verdict = verdicts.of(task.route());
         if (verdict instanceof Verdict.Failed(String error)) {
             return Optional.of(new Outcome.Permanent(Sentence.verbatim(error)));
         }
-        boolean isUnselected = hasEffect && verdicts.values().stream().noneMatch(PaymentSelection::isSelected);
-        // mainTakesAll() means that the main route has no condition, so it gets what the others decline.
-        boolean isLeftOver = isUnselected && !selecting.mainTakesAll();
-        Optional<String> formerOwner = earlier.complete(stored).entrySet().stream()
-                .filter(decision ->
-                        decision.getValue().isSelected() && !selecting.fed().contains(decision.getKey()))
-                .map(Map.Entry::getKey)
-                .findFirst();
-        // A declined task waits too if no route has the money and another route is undecided. That route may have no
-        // task for this event, so this task must stay to report the money if that route declines as well.
-        if (verdict instanceof Verdict.Wait || (isLeftOver && verdicts.containsValue(new Verdict.Wait()))) {
+        boolean meetsNoCondition = hasEffect && !verdicts.isSelectedByAny();
+        boolean reachesNoRoute = meetsNoCondition && !selecting.mainTakesAll();
+        // A declined task also waits while another route is undecided. That route may have no task for this event, so
+        // this one must stay to report the money if that route declines as well.
+        if (verdict instanceof Verdict.Wait || (reachesNoRoute && verdicts.isAnyWaiting())) {
             return Optional.of(waitForFields(task, own.waitMax()));
         }
-        if (isUnselected && formerOwner.isPresent()) {
-            report(
-                    DiscrepancyKind.SELECTION_CONFLICT,
-                    task,
-                    payment,
-                    Sentence.of("selection.route-gone", formerOwner.get(), task.eventId()));
-        } else if (isLeftOver && movesMoney(payment)) {
+
+        Optional<String> removedOwner = removedOwner(earlier.inPresentNames(stored), selecting);
+        if (meetsNoCondition && removedOwner.isPresent()) {
+            Sentence detail = Sentence.of("selection.route-gone", removedOwner.get(), task.eventId());
+            report(DiscrepancyKind.SELECTION_CONFLICT, task, payment, detail);
+        } else if (reachesNoRoute && movesMoney(payment)) {
             report(DiscrepancyKind.NOT_SELECTED, task, payment, Sentence.of("selection.none"));
         } else if (verdict instanceof Verdict.TakenBy(String other, boolean wasByDefault) && wasByDefault) {
-            report(
-                    DiscrepancyKind.SELECTION_CONFLICT,
-                    task,
-                    payment,
-                    Sentence.of("selection.conflict", other, task.route()));
+            Sentence detail = Sentence.of("selection.conflict", other, task.route());
+            report(DiscrepancyKind.SELECTION_CONFLICT, task, payment, detail);
         }
         return Optional.of(
                 store.ignore(task.lease(), task.route(), payment.taskIds())
                         ? LeasedHandler.ENDED_WITHOUT_CALL
                         : new Outcome.Park(Sentence.of("outcome.just-selected"), PAUSE_MIN));
+    }
+
+    /** A task that belongs to no payment has no later event to wait for. */
+    private static Set<String> routesThatMayWait(LeasedTask task, Payment payment, SelectingRoutes selecting) {
+        if (payment.members().isEmpty()) {
+            return Set.of();
+        }
+        return selecting.conditions().entrySet().stream()
+                .filter(route -> task.age().compareTo(route.getValue().waitMax()) < 0)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    /** A route that has taken the payment, and that the endpoint no longer has. */
+    private static Optional<String> removedOwner(Map<String, Decision> decisions, SelectingRoutes selecting) {
+        return decisions.entrySet().stream()
+                .filter(decision ->
+                        decision.getValue().isSelected() && !selecting.all().contains(decision.getKey()))
+                .map(Map.Entry::getKey)
+                .findFirst();
     }
 
     /**
@@ -180,56 +178,7 @@ public final class PaymentSelection {
         Payment payment = payments.find(task.source(), task.payment());
         SelectingRoutes selecting = routes.apply(task.endpoint(), task.route());
         var earlier = EarlierDecisions.of(selecting, payment, store.decisions(payment.taskIds()), payments);
-        return decide(selecting, payment, earlier, id, Set.of(), true).values().stream()
-                .anyMatch(PaymentSelection::isSelected);
-    }
-
-    /**
-     * Returns each selecting route's verdict, and <em>writes</em> the decisions if the task belongs to a payment. A
-     * newly selected route gets back its ignored tasks; {@code presentName} follows a renamed main route.
-     * {@code earlier.complete} adapts stored decisions to the present routes, and {@code earlier.toStore} marks the
-     * main route's new name. Decisions by default are written only with {@code storesDefaults}, which is false for an
-     * event without an effect, since that may come long before the payment is made.
-     */
-    private Map<String, Verdict> decide(
-            SelectingRoutes selecting,
-            Payment payment,
-            EarlierDecisions earlier,
-            TaskId task,
-            Set<String> waiting,
-            boolean storesDefaults) {
-        List<Evidence.Event> events = payments.events(payment, task, UnaryOperator.identity());
-        Map<String, Evidence> evidence = new LinkedHashMap<>();
-        selecting
-                .byRoute()
-                .forEach((route, selector) -> evidence.put(route, Evidence.of(selector.expression(), events)));
-        Map<String, Decision> before = payment.members().isEmpty()
-                ? Map.of()
-                : store.change(
-                        payment.taskIds(),
-                        (declined, route) -> selecting.presentName(payment, declined, route),
-                        stored -> earlier.toStore(
-                                payment,
-                                decisions(
-                                        new SelectionRules(evidence, earlier.complete(stored), waiting),
-                                        storesDefaults)));
-        var rules = new SelectionRules(evidence, earlier.complete(before), waiting);
-        return evidence.keySet().stream().collect(Collectors.toMap(route -> route, rules::verdict));
-    }
-
-    private static Map<String, Decision> decisions(SelectionRules rules, boolean storesDefaults) {
-        Map<String, Decision> after = new HashMap<>(rules.stored());
-        for (String route : rules.evidence().keySet()) {
-            if (rules.verdict(route) instanceof Verdict.Decided(Decision decision, boolean isDefault)
-                    && (storesDefaults || !isDefault)) {
-                after.put(route, decision);
-            }
-        }
-        return after;
-    }
-
-    private static boolean isSelected(Verdict verdict) {
-        return verdict instanceof Verdict.Decided decided && decided.decision().isSelected();
+        return decider.decide(selecting, payment, earlier, id, Set.of(), true).isSelectedByAny();
     }
 
     private static boolean movesMoney(Payment payment) {
@@ -238,6 +187,7 @@ public final class PaymentSelection {
                 .anyMatch(report -> report.effect().sign() != 0);
     }
 
+    /** Looks again after a quarter of the task's age, or when the wait ends if that is sooner. */
     private static Outcome waitForFields(LeasedTask task, Duration waitMax) {
         long millis = Math.min(
                 task.age().toMillis() / 4, waitMax.minus(task.age()).abs().toMillis());

@@ -20,11 +20,11 @@ import tallygate.gateway.task.TaskId;
  * The configuration that decides which of one endpoint's routes get a payment. A route with a {@code select} condition
  * gets only the payments that match it.
  *
- * @param byRoute the conditions, by route name; only routes that have one
+ * @param conditions by route name; only routes that have one
  * @param main the endpoint's main route
- * @param fed all routes of the endpoint, with or without {@code select}
+ * @param all all routes of the endpoint, with or without {@code select}
  */
-public record SelectingRoutes(Map<String, Selector> byRoute, String main, Set<String> fed) {
+public record SelectingRoutes(Map<String, Selector> conditions, String main, Set<String> all) {
     /** @param waitMax how long a task may wait for an event with the fields that the condition reads */
     public record Selector(SelectExpression expression, Duration waitMax, boolean sendsOriginal) {}
 
@@ -34,23 +34,24 @@ public record SelectingRoutes(Map<String, Selector> byRoute, String main, Set<St
                 .filter(candidate -> candidate.name().equals(endpoint))
                 .findFirst();
         String main = found.map(EndpointConfig::route).orElse(route);
-        Map<String, Selector> byRoute = new LinkedHashMap<>();
-        Set<String> fed = new LinkedHashSet<>(List.of(main, config.routes().containsKey(route) ? route : main));
-        found.ifPresent(known -> fed.addAll(known.additionalRoutes()));
-        fed.stream()
+        Map<String, Selector> conditions = new LinkedHashMap<>();
+        Set<String> all = new LinkedHashSet<>(List.of(main, config.routes().containsKey(route) ? route : main));
+        found.ifPresent(known -> all.addAll(known.additionalRoutes()));
+        all.stream()
                 .flatMap(name -> Stream.ofNullable(config.routes().get(name)))
-                .forEach(settings -> selector(settings).ifPresent(selector -> byRoute.put(settings.name(), selector)));
-        return new SelectingRoutes(byRoute, main, fed);
+                .forEach(settings ->
+                        selector(settings).ifPresent(selector -> conditions.put(settings.name(), selector)));
+        return new SelectingRoutes(conditions, main, all);
     }
 
     /** Whether the endpoint's main route gets every payment. */
     boolean mainTakesAll() {
-        return !byRoute.containsKey(main);
+        return !conditions.containsKey(main);
     }
 
     /** What the route that one of the payment's tasks names is called now. Only the main route can be renamed. */
     String presentName(Payment payment, TaskId task, String route) {
-        boolean wasRenamed = !fed.contains(route)
+        boolean wasRenamed = !all.contains(route)
                 && payment.members().stream()
                         .anyMatch(member ->
                                 member.task().equals(task) && member.scope().equals(Payment.MAIN));

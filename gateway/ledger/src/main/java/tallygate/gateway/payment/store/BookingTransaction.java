@@ -107,6 +107,7 @@ final class BookingTransaction {
     private final Supplier<TaskId> newIds;
     private final PaymentRows payments;
     private final SharedPayments shared;
+    private final MainRoutes mainRoutes;
     private final Map<TaskId, Damage> damaged = new HashMap<>();
     private final PaymentTaskRows taskRows;
     private final Map<TaskId, PaymentTask> tasks = new LinkedHashMap<>();
@@ -133,6 +134,7 @@ final class BookingTransaction {
         this.newIds = newIds;
         this.payments = new PaymentRows(session, locks);
         this.shared = new SharedPayments(payments, context);
+        this.mainRoutes = new MainRoutes(context);
         this.taskRows = new PaymentTaskRows(session, locks, payloads, damaged);
     }
 
@@ -308,7 +310,7 @@ final class BookingTransaction {
     }
 
     private BookingPlanner planner(Payment before, List<PaymentTask> own) {
-        return new BookingPlanner(before, shared.withScopes(before, own), adjustments, context, newIds);
+        return new BookingPlanner(before, mainRoutes.withScopes(before, own), adjustments, context, newIds);
     }
 
     private void planWithAllTasks(List<Planned> incomplete) throws SQLException {
@@ -428,7 +430,7 @@ final class BookingTransaction {
                 task -> taskRows.customer(task.id())
                         .orElseGet(() -> digests.of(task.event().customer())));
         var updates = new TaskUpdates(session, tools.lanes(), tools.cipher());
-        shared.write(session, changes());
+        mainRoutes.write(session, changes());
         updates.apply(changes(), leases, hasReadTasks || tools.cipher().isEnabled());
         List<FollowUp> followUps =
                 results.stream().flatMap(result -> result.followUps().stream()).toList();

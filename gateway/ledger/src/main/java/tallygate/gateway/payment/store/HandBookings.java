@@ -268,7 +268,7 @@ public final class HandBookings {
     /** Whether a release has answered the question already. Call it after {@link #answering}, which locks the task. */
     public boolean isReleased(DiscrepancyFinding finding) throws SQLException {
         return finding.kind().equals(LedgerFindings.BOOKED_BY_HAND)
-                && new HandQuestions(session).isCalledAnother(finding.source(), finding.reference());
+                && new HandQuestions(session).hasPendingAnswerAnother(finding.source(), finding.reference());
     }
 
     /**
@@ -277,7 +277,7 @@ public final class HandBookings {
      * @throws StoreException REFUSED if an operator has just called the task's money the same as a hand booking
      */
     public void requireUnanswered(TaskId task) throws SQLException {
-        if (new HandQuestions(session).isCalledSame(task)) {
+        if (new HandQuestions(session).hasPendingAnswerSame(task)) {
             throw new StoreException(
                     StoreException.Kind.REFUSED,
                     "task " + task + " has just been called the same money as a hand booking; nothing was done");

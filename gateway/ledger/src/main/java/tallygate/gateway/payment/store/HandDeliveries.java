@@ -76,7 +76,7 @@ public final class HandDeliveries {
     private static boolean wasDeliveredAsAdjustment(JdbcSession session, PaymentTask task, Entry entry)
             throws SQLException {
         return !task.info().route().forwardsOriginal()
-                && new HandQuestions(session).wasCalledDeliveredAdjustment(task.accounts(), entry.effect());
+                && new HandQuestions(session).hasReplacedDeliveredAdjustment(task.accounts(), entry.effect());
     }
 
     private static Optional<Sentence> refusal(String key, TaskId task) {

@@ -26,16 +26,15 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.store.LongIds;
 
 /**
- * Reads and writes table {@code hand_question}, inside the caller's transaction. A row asks an operator whether a
- * provider's movement and a hand booking are the same money. The operator does not write the row: resolving its
- * {@code booked-by-hand} discrepancy means "same money", and releasing its task means "another movement". The column
- * {@code answer} stays {@code NONE} until the next booking reads that, so several queries look at those tables too. In
- * the names here, "called" means "declared by an operator to be".
+ * Reads and writes table {@code hand_question}, inside the caller's transaction. A row is a {@link HandQuestion}: it
+ * asks an operator whether a provider's movement and a hand booking are the same money. Example: a refund of 7.00 was
+ * booked by hand, and a webhook then reports a refund of 7.00 for that order. Its task is held, and a discrepancy asks.
  *
- * <p>{@code answer} becomes {@code SAME}, {@code ANOTHER}, or {@code SAME_UNDELIVERED} if the movement must not be
- * sent. {@code outcome} is what "same money" would do, such as {@code REPLACE} the hand booking; see
- * {@link HandQuestion.Outcome}. It is {@code NOTHING}, with the answer {@code NOT_NEEDED}, if no task could be held.
- * {@code is_part} means that the movement is a larger running total, which may include the hand booking.
+ * <p>An answer reaches this table in two steps. First the operator resolves the discrepancy, which means "same money",
+ * or releases the task, which means "another movement". Then the next booking of the payment notices that, and stores
+ * it in the column {@code answer}. In between, the answer is <em>pending</em>: that column is still {@code NONE}, and
+ * only the discrepancy or the task shows it. A question whose {@code outcome} is {@code NOTHING} holds no task, and so
+ * takes no answer.
  */
 final class HandQuestions {
     private static final String KIND = "d.kind = '" + LedgerFindings.BOOKED_BY_HAND + "'";
@@ -45,10 +44,10 @@ final class HandQuestions {
     private static final String IS_RESOLVED =
             "d.status = {discrepancy.resolved} AND d.resolved_by <> '" + DiscrepancyStore.RECONCILE.name() + "'";
 
-    private static final String IS_CALLED_SAME = "SELECT 1 FROM hand_question q STRAIGHT_JOIN" + DISCREPANCY
+    private static final String PENDING_SAME = "SELECT 1 FROM hand_question q STRAIGHT_JOIN" + DISCREPANCY
             + " WHERE q.answer = 'NONE' AND q.task_id = ? AND q.outcome <> 'NOTHING' AND " + IS_RESOLVED;
 
-    private static final String IS_CALLED_ANOTHER = """
+    private static final String PENDING_ANOTHER = """
         SELECT 1 FROM hand_question q STRAIGHT_JOIN async_task t FORCE INDEX (PRIMARY) ON t.id = q.task_id
          WHERE q.account = ? AND q.reference = ? AND q.answer = 'NONE' AND q.outcome <> 'NOTHING'
            AND t.status = {task.pending} AND t.wait_reason <> {wait.held} AND t.payment_flags & {flag.awaits_booking} <> 0
@@ -60,12 +59,15 @@ final class HandQuestions {
     private static final MultiRowSql BY_BOOKING = MultiRowSql.of(SELECT + "q.booking_id IN ((…))", "?");
     private static final MultiRowSql BY_TASK = MultiRowSql.of(SELECT + "q.answer = 'NONE' AND q.task_id IN ((…))", "?");
 
-    /** Finds a task's question from version 0.5.0, which is only a discrepancy named after the effect that waits. */
+    /**
+     * Version 0.5.0 had no such table. Its questions are only discrepancies, named after the movement that waits, and
+     * are called <em>inherited</em> here.
+     */
     private static final String INHERITED = "SELECT d.biz_id, d.ours_minor, " + IS_RESOLVED
             + " AS is_resolved FROM discrepancy d WHERE d.source = ? AND d.reference = ? AND d.task_id = ? AND " + KIND
             + " AND (d.status <> {discrepancy.resolved} OR " + IS_RESOLVED + ")";
 
-    private static final MultiRowSql CLOSED = MultiRowSql.of(
+    private static final MultiRowSql INHERITED_RESOLVED = MultiRowSql.of(
             "SELECT source, reference, task_id, biz_id, ours_minor FROM discrepancy d FORCE INDEX (k_order) WHERE"
                     + " biz_id IN ((…)) AND status = {discrepancy.resolved} AND " + KIND,
             "?");
@@ -77,12 +79,12 @@ final class HandQuestions {
         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
         ON DUPLICATE KEY UPDATE task_id = VALUES(task_id), outcome = VALUES(outcome), answer = VALUES(answer)
         """;
+
     /**
-     * Replacing a hand booking leaves a {@code CONFIRMED} row with task 0 under the movement's key, which gives the
-     * order. The query looks there for an adjustment that the shop did not have already, and that was called the same
-     * money.
+     * Finds an adjustment that was sent to the shop, and that an operator has said is the same money as the movement.
+     * The subquery gives the movement's order, from the row with task 0 that replacing a hand booking leaves behind.
      */
-    private static final String IS_DELIVERED_ADJUSTMENT = """
+    private static final String REPLACED_ADJUSTMENT = """
         SELECT 1 FROM hand_booking h STRAIGHT_JOIN hand_question q ON q.booking_id = CAST(h.task_id AS BINARY)
          WHERE h.order_id = (SELECT order_id FROM hand_booking WHERE reference = ? AND kind = ? AND account = ? AND task_id = 0 AND state = 'CONFIRMED')
            AND h.task_id <> 0 AND NOT h.is_in_shop AND q.movement_effect = ? AND q.answer IN ('SAME', 'SAME_UNDELIVERED')
@@ -103,21 +105,21 @@ final class HandQuestions {
     }
 
     /** Whether "same money" has been said about the task, and booking has yet to apply it. */
-    boolean isCalledSame(TaskId task) throws SQLException {
-        return session.prepare(IS_CALLED_SAME, task).exists();
+    boolean hasPendingAnswerSame(TaskId task) throws SQLException {
+        return session.prepare(PENDING_SAME, task).exists();
     }
 
     /** Whether the question's task has been released, and booking has yet to apply that. */
-    boolean isCalledAnother(String account, String reference) throws SQLException {
-        return session.prepare(IS_CALLED_ANOTHER, IdColumns.column(account), IdColumns.column(reference))
+    boolean hasPendingAnswerAnother(String account, String reference) throws SQLException {
+        return session.prepare(PENDING_ANOTHER, IdColumns.column(account), IdColumns.column(reference))
                 .exists();
     }
 
     /** Whether the provider's movement has replaced an adjustment that was sent to the receivers. */
-    boolean wasCalledDeliveredAdjustment(List<String> accounts, EffectKey movement) throws SQLException {
+    boolean hasReplacedDeliveredAdjustment(List<String> accounts, EffectKey movement) throws SQLException {
         for (String account : accounts) {
             if (session.prepare(
-                            IS_DELIVERED_ADJUSTMENT,
+                            REPLACED_ADJUSTMENT,
                             IdColumns.column(movement.reference()),
                             movement.kindCode(),
                             IdColumns.column(account))
@@ -129,7 +131,7 @@ final class HandQuestions {
         return false;
     }
 
-    /** All about these bookings, and those that are open for these tasks. */
+    /** Reads all questions about the bookings, and the unanswered ones that hold the tasks. */
     HandAnswers.Stored read(Collection<HandBooking> bookings, Collection<PaymentTask> tasks) throws SQLException {
         List<HandQuestion> questions = new ArrayList<>();
         Set<HandQuestion.Id> resolved = new HashSet<>();
@@ -158,11 +160,11 @@ final class HandQuestions {
                         }
                     });
         }
-        return new HandAnswers.Stored(questions, resolved, inherited, closed(bookings));
+        return new HandAnswers.Stored(questions, resolved, inherited, resolvedInherited(bookings));
     }
 
     /** Reads the resolved discrepancies on the open bookings' orders, which are all that 0.5.0 kept of an answer. */
-    private List<HandAnswers.Inherited> closed(Collection<HandBooking> bookings) throws SQLException {
+    private List<HandAnswers.Inherited> resolvedInherited(Collection<HandBooking> bookings) throws SQLException {
         List<String> orders = bookings.stream()
                 .filter(HandBooking::isOpen)
                 .map(HandBooking::order)
@@ -171,7 +173,7 @@ final class HandQuestions {
                 .toList();
         return Batches.list(
                 session,
-                CLOSED,
+                INHERITED_RESOLVED,
                 IdColumns.columns(orders),
                 row -> new HandAnswers.Inherited(
                         row.text("source"),

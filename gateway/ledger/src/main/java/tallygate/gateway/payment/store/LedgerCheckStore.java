@@ -150,7 +150,7 @@ public final class LedgerCheckStore {
         VerifyCursor next = cursor.plus(page.rowSum, page.taskSum, page.position);
         List<Difference> differences = differences(page);
         differences.addAll(
-                database.read("verify recovered payments", session -> SharedPayments.doubled(session, page.records)));
+                database.read("verify recovered payments", session -> DoubledEntries.find(session, page.records)));
         if (cursor.step() == VerifyCursor.Step.PAYMENTS && page.isLast) {
             differences.addAll(
                     database.read("verify acceptances", session -> new HandBookings(session).lostAcceptances(period)));

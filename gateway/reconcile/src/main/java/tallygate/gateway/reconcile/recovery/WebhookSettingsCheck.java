@@ -1,20 +1,17 @@
 package tallygate.gateway.reconcile.recovery;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.config.GatewayConfig;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
-import tallygate.gateway.ingest.endpoint.Silence;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.task.intake.WebhookHistory;
 
@@ -26,21 +23,15 @@ import tallygate.gateway.task.intake.WebhookHistory;
 public final class WebhookSettingsCheck {
     public static final Duration WATCH_INTERVAL = Duration.ofMinutes(1);
 
-    private static final Duration SILENCE = Duration.ofMinutes(6);
     private static final String NOTHING_IS_SENT = "nothing-is-sent";
 
     private final GapCheck gaps;
     private final GapStore marks;
-    private final WebhookHistory history;
-    private final Supplier<GatewayConfig> config;
+    private final WebhookTraffic traffic;
     private final Alerts alerts;
-    private final InstantSource clock;
 
-    /** By account, when its last webhook arrived. An account leaves once it is silent. */
-    private final Map<String, Instant> lastWebhooks = new ConcurrentHashMap<>();
-
+    /** The accounts whose alert is critical. */
     private final Set<String> critical = ConcurrentHashMap.newKeySet();
-    private volatile Instant watchedUntil;
 
     public WebhookSettingsCheck(
             GapCheck gaps,
@@ -51,11 +42,8 @@ public final class WebhookSettingsCheck {
             InstantSource clock) {
         this.gaps = gaps;
         this.marks = marks;
-        this.history = history;
-        this.config = config;
+        this.traffic = new WebhookTraffic(history, config, clock);
         this.alerts = alerts;
-        this.clock = clock;
-        this.watchedUntil = clock.instant().minus(SILENCE);
     }
 
     /**
@@ -63,61 +51,42 @@ public final class WebhookSettingsCheck {
      * or have come back during a critical alert. Otherwise healthy settings are cached, since providers limit reads.
      */
     Set<String> watch(Map<String, Account.Target> accounts) {
-        if (accounts.isEmpty()) {
-            return Set.of();
-        }
-        Instant now = clock.instant();
-        Map<String, WebhookHistory.Arrivals> arrivals = history.arrivals(watchedUntil, Instant.MAX);
-        watchedUntil = now;
-        Set<String> inDoubt = new HashSet<>();
-        accounts.forEach((account, target) -> {
-            Optional<Instant> arrived = Silence.endpointsOfSameAccount(config.get(), target.endpoint()).stream()
-                    .flatMap(endpoint -> Stream.ofNullable(arrivals.get(endpoint)))
-                    .map(WebhookHistory.Arrivals::last)
-                    .max(Instant::compareTo);
-            boolean isBack = arrived.isPresent() && lastWebhooks.put(account, arrived.get()) == null;
-            Instant last = lastWebhooks.get(account);
-            if (last != null && !now.isBefore(last.plus(SILENCE))) {
-                lastWebhooks.remove(account);
-                inDoubt.add(account);
-            } else if (isBack && critical.contains(account)) {
-                inDoubt.add(account);
-            }
-        });
-        return Set.copyOf(inDoubt);
+        WebhookTraffic.Changes changes = traffic.look(accounts);
+        return Stream.concat(
+                        changes.stopped().stream(), changes.resumed().stream().filter(critical::contains))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /**
-     * Raises or resolves the account's alert. Two lists of the provider matter: its <em>event list</em>, in which the
-     * gap check looks for lost events, and its <em>webhook list</em>, which has the registered URLs and their event
-     * types. {@link GapCheck} reads both, because recovery must know which types the provider sends here. It returns
-     * what it has learned about the webhooks as a {@link Subscription}, or nothing if the account has no event list.
+     * Reads the webhooks that are registered at the provider, and raises or resolves the account's alert. The last two
+     * arguments come from the <em>gap check</em>, which looks for lost webhooks in the provider's list of events.
      *
-     * @param isRefused the provider's event list cannot be read, which is reported already
-     * @param hasLostEvents the last gap check has recovered some events
+     * @param isGapCheckFailing the list of events cannot be read, which has an alert of its own
+     * @param hasLostEvents the last gap check has found events whose webhooks never came
      */
-    public void check(String account, Account.Target target, boolean isRefused, boolean hasLostEvents)
+    public void check(String account, Account.Target target, boolean isGapCheckFailing, boolean hasLostEvents)
             throws InterruptedException {
-        Optional<Subscription> subscription = gaps.subscription(account, target);
-        // isListed() is false if the provider has no webhook list, or if reading it has failed. The only possible
-        // problem is then that the credentials may not read it, which is not reported if the event list fails too.
-        if (subscription
-                .filter(found -> !found.isListed() && (found.problem().isEmpty() || isRefused))
-                .isPresent()) {
-            // An unread webhook list says nothing about the webhook, so the alert stays as it is.
-            return;
-        }
-        Optional<String> problem = subscription.flatMap(Subscription::problem);
-        if (problem.isEmpty()) {
+        Subscription found = gaps.subscription(account, target).orElse(null);
+        if (found == null) {
+            // The provider cannot be asked about this account.
             resolve(account);
-            return;
+        } else if (found.isListed()) {
+            found.problem()
+                    .ifPresentOrElse(
+                            problem -> raise(account, target, found, problem, hasLostEvents), () -> resolve(account));
+        } else if (!isGapCheckFailing) {
+            // The webhooks could not be read, so the alert stays as it is, unless the provider has refused to list
+            // them.
+            found.problem().ifPresent(refusal -> raise(account, target, found, refusal, hasLostEvents));
         }
-        Subscription found = subscription.orElseThrow();
-        // own() has the registered webhooks whose URLs lead to this account's endpoints. If all of them are disabled,
-        // the webhook is dead. If there is none, it may only have another URL, behind a proxy. It then counts as dead
-        // only if events were lost and no webhook has arrived lately.
-        boolean isDead = found.sendsNothing()
-                && (!found.own().isEmpty() || (hasLostEvents && !lastWebhooks.containsKey(account)));
+    }
+
+    private void raise(
+            String account, Account.Target target, Subscription found, String problem, boolean hasLostEvents) {
+        // If the provider lists no webhook with our URL, one may still reach us through a proxy that changes the URL.
+        // Only lost events together with silence show that none does.
+        boolean isOurUrlListed = !found.own().isEmpty();
+        boolean isDead = found.sendsNothing() && (isOurUrlListed || (hasLostEvents && traffic.isSilent(account)));
         boolean isCritical = isDead && marks.hasLiveWebhook(account);
         if (isCritical) {
             critical.add(account);
@@ -126,7 +95,7 @@ public final class WebhookSettingsCheck {
                 AlertKind.WEBHOOK_MISCONFIGURED,
                 account,
                 isCritical ? Alert.Severity.CRITICAL : Alert.Severity.WARNING,
-                problem.get(),
+                problem,
                 found.sendsNothing()
                         ? Map.of("account", account, "endpoint", target.endpoint(), "reason", NOTHING_IS_SENT)
                         : Map.of("account", account, "endpoint", target.endpoint())));

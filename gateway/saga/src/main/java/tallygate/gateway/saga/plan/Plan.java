@@ -30,23 +30,23 @@ public record Plan(Transition transition, SagaSnapshot after, List<PlannedCall> 
     }
 
     /**
-     * Settles a commit whose outcome is unknown. True means that it has committed: the plan has sends, and the stored
-     * saga has the planned status and each send as <em>open</em>, that is, still {@code SENT} with the planned
-     * counters.
-     *
-     * <p>{@code seq} is the step's position in the definition, and {@code sequence} the send's position among all sends
-     * of the saga. Example: if step 1 is sent once and then step 2 twice, the last send has seq 2 and sequence 3.
+     * True if the stored saga shows that this plan was committed, and that its sends still await their replies. A node
+     * asks this after it has lost its connection during the commit, to learn whether it may make the calls.
      */
     public boolean hasSendsIn(SagaSnapshot stored) {
         List<SagaLogEntry> sends = sends();
         return !sends.isEmpty()
                 && stored.status() == transition.to()
-                && sends.stream()
-                        .allMatch(send -> stored.entry(send.direction(), send.seq())
-                                .filter(entry -> entry.status() == StepStatus.SENT
-                                        && entry.sequence() == send.sequence()
-                                        && entry.attempts() == send.attempts())
-                                .isPresent());
+                && sends.stream().allMatch(send -> isRecorded(send, stored));
+    }
+
+    /** The counters tell this send from an earlier or later one of the same request. */
+    private static boolean isRecorded(SagaLogEntry send, SagaSnapshot stored) {
+        return stored.entry(send.direction(), send.seq())
+                .filter(entry -> entry.status() == StepStatus.SENT
+                        && entry.sequence() == send.sequence()
+                        && entry.attempts() == send.attempts())
+                .isPresent();
     }
 
     /**
@@ -61,13 +61,18 @@ public record Plan(Transition transition, SagaSnapshot after, List<PlannedCall> 
         List<Transition.Write> writes = new ArrayList<>();
         Map<String, SagaLogEntry> entries = new HashMap<>(after.entries());
         for (Transition.Write write : transition.writes()) {
-            String request = write.after().requestId();
-            // A request that was to be sent keeps the entry that it had before this plan, or none (null) if it is new.
-            SagaLogEntry kept =
-                    sends.contains(write.after()) ? planned.entries().get(request) : write.after();
-            entries.compute(request, (_, _) -> kept);
-            if (kept != null && !write.before().equals(Optional.of(kept))) {
-                writes.add(new Transition.Write(write.before(), kept, write.stepName()));
+            if (!sends.contains(write.after())) {
+                entries.put(write.after().requestId(), write.after());
+                addIfChanged(writes, write, write.after());
+                continue;
+            }
+            // The send is taken out. A request that was never sent has no entry, and any other keeps its last reply.
+            SagaLogEntry beforeSend = planned.entries().get(write.after().requestId());
+            if (beforeSend == null) {
+                entries.remove(write.after().requestId());
+            } else {
+                entries.put(beforeSend.requestId(), beforeSend);
+                addIfChanged(writes, write, beforeSend);
             }
         }
         var released = new Transition(
@@ -79,6 +84,12 @@ public record Plan(Transition transition, SagaSnapshot after, List<PlannedCall> 
                 transition.details(),
                 new Transition.LeaseAction.Release(delay));
         return new Plan(released, after.withEntries(List.copyOf(entries.values())), List.of());
+    }
+
+    private static void addIfChanged(List<Transition.Write> writes, Transition.Write write, SagaLogEntry entry) {
+        if (!write.before().equals(Optional.of(entry))) {
+            writes.add(new Transition.Write(write.before(), entry, write.stepName()));
+        }
     }
 
     private List<SagaLogEntry> sends() {
