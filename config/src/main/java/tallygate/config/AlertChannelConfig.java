@@ -79,7 +79,9 @@ public record AlertChannelConfig(
         new Rules()
                 .must(
                         isMail == url.reveal().startsWith("smtp"),
-                        isMail ? "must begin with smtp:// or smtps:// for kind email" : "must begin with https://",
+                        isMail
+                                ? "must begin with smtp:// or smtps:// for kind email"
+                                : "must begin with https:// or http://",
                         "url",
                         "kind")
                 .must(

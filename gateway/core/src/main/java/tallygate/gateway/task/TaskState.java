@@ -36,7 +36,7 @@ public enum TaskState {
     public enum StoredEnd {
         RESOLVED(1),
         CANCELLED(2),
-        /** Needed only outside the ledger, whose own tasks show a rejection in their flags. */
+        /** Decides only for a task that the ledger does not book; see {@link TaskState#ended}. */
         REJECTED(3),
         WITHDRAWN(4);
 
@@ -64,7 +64,7 @@ public enum TaskState {
 
     /**
      * @param isUnsentSibling another task carries its effect, and it has never been leased
-     * @param stored without it, an ended task that its flags do not explain counts as resolved
+     * @param stored the task's {@code end_reason}, which old rows lack; they count as resolved
      */
     public static TaskState of(
             TaskStatus status,
@@ -81,19 +81,28 @@ public enum TaskState {
         };
     }
 
+    /**
+     * Tells apart the five ways in which a task ends without an attempt having succeeded.
+     *
+     * <p>A held event is not booked yet. If it is ended then, it never will be, which is what rejected means. An operator
+     * can undo that: the event is then booked, and its task, which stays ended, counts as cancelled although its
+     * {@code end_reason} still says rejected. A task from before the ledger is never booked, so there only that column
+     * shows a rejection.
+     */
     private static TaskState ended(PaymentInfo payment, StoredEnd stored) {
-        if (payment.booking().awaitsBooking()) {
+        boolean endedBeforeBooking = payment.booking().awaitsBooking();
+        if (endedBeforeBooking) {
             return REJECTED;
         }
         if (payment.route().isIgnored()) {
             return IGNORED;
         }
+        boolean isBooked = !payment.booking().isFromEarlierVersion();
         return switch (stored) {
             case RESOLVED -> RESOLVED;
             case CANCELLED -> CANCELLED;
             case WITHDRAWN -> WITHDRAWN;
-            // The ledger clears the flag when a rejection is undone.
-            case REJECTED -> payment.booking().isFromEarlierVersion() ? REJECTED : CANCELLED;
+            case REJECTED -> isBooked ? CANCELLED : REJECTED;
         };
     }
 

@@ -99,7 +99,7 @@ final class ServerProcess {
         }
     }
 
-    /** Kills the server and its supervisor without a clean shutdown. */
+    /** Kills the server without a clean shutdown. Its supervisor then exits. */
     void kill() {
         supervisor.descendants().forEach(ProcessHandle::destroyForcibly);
     }

@@ -8,7 +8,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tallygate.callback.Cause;
 import tallygate.callback.Sentence;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.saga.Reply;
@@ -24,11 +23,8 @@ import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.saga.Step;
 import tallygate.gateway.saga.StepInput;
 import tallygate.gateway.saga.StepStatus;
-import tallygate.gateway.saga.payment.StartingPayment;
 import tallygate.gateway.saga.plan.PlannedCall;
-import tallygate.gateway.saga.plan.SendDelay;
 import tallygate.gateway.saga.sql.SagaPaymentStore;
-import tallygate.gateway.task.EffectKeys;
 import tallygate.signature.LetterCase;
 
 /**
@@ -38,9 +34,6 @@ import tallygate.signature.LetterCase;
  */
 public final class PaymentStep {
     private static final Logger log = LoggerFactory.getLogger(PaymentStep.class);
-    /** The stored error of a step that was stopped because its money had gone back. */
-    public static final Sentence GONE_BACK =
-            Sentence.of("saga-error.money-back").causedBy(Cause.MONEY_BACK);
 
     private static final Duration RECHECK_MIN = Duration.ofSeconds(1);
     private static final Duration RECHECK_MAX = Duration.ofSeconds(30);
@@ -49,11 +42,13 @@ public final class PaymentStep {
 
     private final SagaPaymentStore store;
     private final Function<String, PaymentFeed> feeds;
+    private final RefundVeto refunds;
 
     /** @param feeds by saga definition name, the routes and accounts from which its payments come */
     public PaymentStep(SagaPaymentStore store, Function<String, PaymentFeed> feeds) {
         this.store = store;
         this.feeds = feeds;
+        this.refunds = new RefundVeto(store, feeds);
     }
 
     /** Done once the saga has taken its price, Accepted while it must wait, and Failed if it cannot go on. */
@@ -72,62 +67,15 @@ public final class PaymentStep {
         }
     }
 
-    /**
-     * Fails or delays a step if the saga's money has gone back or may do so, as the last thing before the step is sent.
-     * The send is committed by then, so a refund that arrives later finds a step that may have taken effect.
-     *
-     * <p>The <i>pivot</i>, the step that cannot be undone, is checked before every send; without a pivot, the last
-     * stage is. An earlier step is checked only when it is repeated, so a saga that runs smoothly is checked once.
-     *
-     * @return the reply in place of the participant's; empty if the call is to be made
-     */
+    /** Empty if the call may be made; otherwise the reply that {@link RefundVeto} gives in place of the participant. */
     public Optional<Reply> veto(SagaDefinition definition, SagaSnapshot saga, PlannedCall call) {
-        SagaLogEntry entry = call.entry();
-        int last = definition.pivot().orElse(definition.steps().getLast()).stage();
-        boolean isLast = call.step().stage() == last;
-        boolean isRepeatedBefore = call.step().stage() < last
-                && (entry.attempts() > 1 || !entry.error().isEmpty());
-        if (call.kind() != PlannedCall.Kind.SEND
-                || entry.direction() != Direction.FORWARD
-                || !(isLast || isRepeatedBefore)) {
-            return Optional.empty();
-        }
-        try {
-            return switch (standing(definition, saga)) {
-                case KEPT -> Optional.empty();
-                case GONE_BACK -> Optional.of(new Reply.Failed(GONE_BACK, ""));
-                case GONE_BACK_AFTER_RESTORE -> Optional.of(RestoreDoubt.MONEY_WENT_BACK.reply());
-                case BEING_BOOKED -> Optional.of(SendDelay.BEING_BOOKED.reply());
-                case REFUND_PENDING -> isLast ? Optional.of(awaitRefund(saga)) : Optional.empty();
-                case UNKNOWN_WHILE_PAUSED -> isLast ? Optional.of(SendDelay.ROUTE_PAUSED.reply()) : Optional.empty();
-            };
-        } catch (RuntimeException e) {
-            log.warn("saga={} its payment could not be checked, retrying: {}", saga.id(), e.toString());
-            return Optional.of(SendDelay.UNCHECKED.reply());
-        }
+        return refunds.veto(definition, saga, call);
     }
 
-    private Reply awaitRefund(SagaSnapshot saga) {
-        store.recordRefundWait(saga);
-        return SendDelay.REFUND_PENDING.reply();
-    }
-
-    /** What has become of the money that the saga awaited, or that started it. KEPT if it has no such money. */
-    private SagaPaymentStore.Standing standing(SagaDefinition definition, SagaSnapshot saga) {
-        PaymentFeed feed = feeds.apply(saga.type());
-        Optional<Step> wait = definition.paymentStep();
-        if (wait.isPresent()) {
-            return saga.hasStatus(Direction.FORWARD, wait.get(), StepStatus.DONE)
-                    ? store.standing(saga, feed)
-                    : SagaPaymentStore.Standing.KEPT;
-        }
-        return StartingPayment.of(saga)
-                .filter(payment -> EffectKeys.collects(payment.effectKey()))
-                .map(payment -> store.standing(saga, feed, payment))
-                .orElseGet(() -> feed.routes().isEmpty() ? SagaPaymentStore.Standing.KEPT : store.standing(saga, feed));
-    }
-
-    /** The part of the saga's working time in which it was paused. Reads the database. */
+    /**
+     * How long the saga was held up by a paused route, a pending refund or the gateway's downtime. That does not count
+     * against its time limit. The wait for the payment does not count either, so it is left out. Reads the database.
+     */
     public Duration pausedTime(SagaDefinition definition, SagaSnapshot saga) {
         Optional<SagaLogEntry> wait =
                 definition.paymentStep().flatMap(step -> saga.entry(Direction.FORWARD, step.seq()));
@@ -165,12 +113,7 @@ public final class PaymentStep {
                         .put("waitedMillis", waited.toMillis())
                         .toString());
             case SagaPaymentStore.Wait.Open(Duration left) ->
-                new Reply.Accepted(
-                        "",
-                        left.isPositive()
-                                ? left
-                                : Duration.ofMillis(Math.clamp(
-                                        -left.toMillis() / 4, RECHECK_MIN.toMillis(), RECHECK_MAX.toMillis())));
+                new Reply.Accepted("", left.isPositive() ? left : recheckAfterDeadline(left.negated()));
             case SagaPaymentStore.Wait.InDoubt(RestoreDoubt doubt) -> doubt.reply();
             case SagaPaymentStore.Wait.Expired(Money received) ->
                 new Reply.Failed(
@@ -181,6 +124,11 @@ public final class PaymentStep {
                                 step.paymentWait().orElseThrow()),
                         "");
         };
+    }
+
+    /** The wait stays open past its deadline while a payment may be on its way. It is checked ever less often then. */
+    private static Duration recheckAfterDeadline(Duration overdue) {
+        return Duration.ofMillis(Math.clamp(overdue.toMillis() / 4, RECHECK_MIN.toMillis(), RECHECK_MAX.toMillis()));
     }
 
     /** The step's pointers that lead to no whole amount, or to no currency code. */
