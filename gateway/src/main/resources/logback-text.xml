@@ -17,6 +17,8 @@
   <logger name="org.apache.kafka" level="${TALLYGATE_LOG_LEVEL:-WARN}"/>
   <logger name="redis.clients" level="${TALLYGATE_LOG_LEVEL:-WARN}"/>
   <logger name="com.zaxxer.hikari" level="WARN"/>
+  <!-- It prints a stack trace for each statement that loses its connection, even to a stop. The caller reports that failure. -->
+  <logger name="com.zaxxer.hikari.pool.ProxyConnection" level="ERROR"/>
   <!-- The demo lowers the level of the other loggers. -->
   <logger name="tallygate.gateway.runtime.TrafficLog" level="${TALLYGATE_LOG_LEVEL:-INFO}"/>
   <root level="${TALLYGATE_LOG_LEVEL:-INFO}"><appender-ref ref="ASYNC"/></root>
