@@ -265,7 +265,7 @@ class OrderConsoleFlowTest {
         assertThat(gateway.command("deliveries", "list").out())
                 .containsOnlyOnce("EUR")
                 .contains("EUR 45.00");
-        assertThat(gateway.command("deliveries", "show", "A").out()).contains("status: delivered");
+        assertThat(gateway.command("deliveries", "show", "A").out()).containsPattern("STATUS +delivered");
         assertThat(gateway.command("deliveries", "show", "A", "--json").out()).contains("\"success\"");
     }
 

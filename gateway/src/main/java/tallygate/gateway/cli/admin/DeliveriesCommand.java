@@ -34,10 +34,10 @@ public final class DeliveriesCommand {
                 .fields("id", "status", "endpoint", "route", "bizId", "eventType")
                 .amount(Money::text)
                 .fields("createdAt", "lastError")
-                .rows(tasks.map(DeliveriesCommand::worded).toList());
+                .rows(tasks.<JsonNode>map(DeliveriesCommand::worded).toList());
     }
 
-    private static JsonNode worded(JsonNode task) {
+    private static ObjectNode worded(JsonNode task) {
         ObjectNode copy = withStatusName(task);
         String status = copy.path("status").asText();
         copy.put("status", statusWord(task.path("endReason").asText(task.hasNonNull("holdReason") ? "held" : status)));
@@ -95,7 +95,25 @@ public final class DeliveriesCommand {
 
     @Command(mixinStandardHelpOptions = true)
     int show(@Mixin Target target) {
-        return target.gateway.run(target.get(""), task -> AdminApiMixin.fields(withStatusName(task)));
+        return target.gateway.run(target.get(""), DeliveriesCommand::details);
+    }
+
+    private static String details(JsonNode task) {
+        ObjectNode shown = worded(task).put("lastError", task.path("lastError").asText(""));
+        if (!task.path("status").asText().equals("pending") || task.hasNonNull("holdReason")) {
+            shown.remove("nextAt");
+        }
+        JsonNode duplicates = task.path("copies");
+        return new Table()
+                .fields("id", "status", "holdReason", "waits", "bizId")
+                .amount(Money::text)
+                .fields("source", "endpoint", "route", "eventType", "eventId", "paymentId", "effectKey", "effectOf")
+                .fields("createdAt", "attempts", "nextAt", "lastError")
+                .column("duplicates", _ -> duplicates.path("count").asText(""))
+                .column("lastDuplicateFrom", _ -> duplicates.path("lastAddress").asText(""))
+                .flag("test", "test", message("list.yes"), "")
+                .flag("suspect", "suspect", message("list.yes"), "")
+                .lines(shown);
     }
 
     @Command(mixinStandardHelpOptions = true)
@@ -111,7 +129,9 @@ public final class DeliveriesCommand {
                 target.get("/attempts"),
                 page -> page.path("items")
                         .valueStream()
-                        .map(AdminApiMixin::fields)
+                        .map(new Table()
+                                .fields("attempt", "url", "status", "durationMillis", "body")
+                                .flag("truncated", "truncated", message("list.yes"), "")::lines)
                         .reduce((a, b) -> a + "\n\n" + b)
                         .orElse(message("list.empty")));
     }

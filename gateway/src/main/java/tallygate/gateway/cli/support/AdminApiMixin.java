@@ -4,8 +4,6 @@ import static tallygate.gateway.cli.support.Terminal.message;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintWriter;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -133,25 +131,6 @@ public final class AdminApiMixin {
                 .append('=')
                 .append(LocalUrls.encode(given.toString()))));
         return all.toString();
-    }
-
-    /** One line per field; nested fields are prefixed with their parent's name. */
-    public static String fields(JsonNode object) {
-        List<String> lines = new ArrayList<>();
-        fields(object, "", lines);
-        return String.join("\n", lines);
-    }
-
-    private static void fields(JsonNode object, String outer, List<String> lines) {
-        object.properties().forEach(field -> {
-            JsonNode value = field.getValue();
-            String name = outer + field.getKey();
-            if (value.isObject()) {
-                fields(value, name + ".", lines);
-            } else {
-                lines.add(name + ": " + (value.isValueNode() ? value.asText() : value.toString()));
-            }
-        });
     }
 
     /** A line that names the pending approval, if the response has one. */

@@ -30,7 +30,6 @@ public final class Table {
         return switch (field) {
             case "kind" -> Terminal.label("ledger-kind", value);
             case "role" -> Terminal.label("role", value);
-
             default -> value;
         };
     }
@@ -79,6 +78,14 @@ public final class Table {
         }
         rows.addFirst(List.copyOf(columns.keySet()));
         return align(rows);
+    }
+
+    /** Prints one item from top to bottom, with a line for each column in which it has a value. */
+    public String lines(JsonNode item) {
+        return align(columns.entrySet().stream()
+                .filter(column -> !column.getValue().apply(item).isEmpty())
+                .map(column -> List.of(column.getKey(), cell(column.getValue().apply(item))))
+                .toList());
     }
 
     /** Aligns rows that all have the same number of cells. */

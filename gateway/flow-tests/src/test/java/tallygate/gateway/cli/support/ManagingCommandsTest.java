@@ -63,7 +63,10 @@ class ManagingCommandsTest {
         assertThat(run("deliveries", "list", "--json").json().path("items").size())
                 .isEqualTo(2);
         assertThat(run("deliveries", "list", "--limit", "1").out()).contains("more: --after ");
-        assertThat(run("deliveries", "show", one).out()).contains("id: " + one, "status: failed");
+        assertThat(run("deliveries", "show", one).out())
+                .containsPattern("(?m)^ID +" + one + "\nSTATUS +failed$")
+                .containsPattern("(?m)^ACCOUNT +\\w")
+                .doesNotContain("bizId", "source", "followsCarrier", "NEXT-ATTEMPT");
         assertThat(run("deliveries", "retry", one, "--reason", "handler fixed", "--json")
                         .json()
                         .path("status")
@@ -113,7 +116,7 @@ class ManagingCommandsTest {
         assertThat(run("deliveries", "resolve", "", "--reason", "r").exit()).isEqualTo(Exit.USAGE);
 
         rig.ofOrder(id, rig.failed("evt-2", "x"));
-        assertThat(run("deliveries", "show", id).out()).contains("eventId: evt-1");
+        assertThat(run("deliveries", "show", id).out()).containsPattern("EVENT +evt-1");
     }
 
     @Test

@@ -149,7 +149,8 @@ class EveryCommandIT {
                 .hasSize(1);
         assertThat(runForText("deliveries", "list", "--to", "2026-01-01")).isEqualTo("none");
         assertThat(runForText("deliveries", "show", task("evt_done")))
-                .contains("status: delivered", "copies.count: 1", "copies.lastAddress: 127.0.0.1");
+                .containsPattern("STATUS +delivered")
+                .containsPattern("DUPLICATES +1\nLAST-DUPLICATE-FROM +127.0.0.1");
         assertThat(json("deliveries", "show", task("evt_done"))
                         .path("copies")
                         .path("count")
