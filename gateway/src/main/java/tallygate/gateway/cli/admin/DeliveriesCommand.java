@@ -120,7 +120,13 @@ public final class DeliveriesCommand {
     int timeline(@Mixin Target target) {
         return target.gateway.run(
                 api -> api.get(DeliveryLookup.ANY.path(target.gateway, api, target.given) + "/timeline"),
-                new Table().fields("at", "actor", "kind", "text")::page);
+                new Table()
+                        .fields("at", "subject")
+                        .column(
+                                "happened",
+                                line -> Terminal.words(
+                                        "event", line.path("kind").asText()))
+                        .fields("text")::page);
     }
 
     @Command(mixinStandardHelpOptions = true)
@@ -133,7 +139,7 @@ public final class DeliveriesCommand {
                                 .fields("attempt", "url", "status", "durationMillis", "body")
                                 .flag("truncated", "truncated", message("list.yes"), "")::lines)
                         .reduce((a, b) -> a + "\n\n" + b)
-                        .orElse(message("list.empty")));
+                        .orElse(message("delivery.no-failed-attempts")));
     }
 
     @Command(mixinStandardHelpOptions = true)

@@ -25,8 +25,13 @@ public final class Terminal {
 
     /** The console's Chinese word for a code. English keeps the code, which scripts may look for. */
     public static String label(String group, String code) {
-        Messages words = Messages.of("console", language());
-        return language() == Language.CHINESE && words.has(group + "." + code) ? words.get(group + "." + code) : code;
+        return language() == Language.CHINESE ? words(group, code) : code;
+    }
+
+    /** What the console says for a code, or the code itself if the console has no words for it. */
+    public static String words(String group, String code) {
+        Messages console = Messages.of("console", language());
+        return console.has(group + "." + code) ? console.get(group + "." + code) : code;
     }
 
     /** A shell command that calls the launcher the way this process was called, so it works from the current folder. */

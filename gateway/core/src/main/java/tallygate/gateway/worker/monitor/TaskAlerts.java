@@ -117,7 +117,7 @@ public final class TaskAlerts {
                         AlertKind.TASK_FAILED,
                         task.route(),
                         Alert.Severity.WARNING,
-                        "Failed tasks are waiting for an operator. The latest is " + task.id() + ".",
+                        "Failed deliveries are waiting for an operator. The latest is " + task.id() + ".",
                         facts(task))
                 .withError(task.lastError());
     }

@@ -116,7 +116,7 @@ final class OutcomeReporter {
     private void logFailure(LeasedTask task, LastOutcome outcome, Sentence error) {
         log.error(
                 "event=TASK_FAILED task={} route={} endpoint={} biz_type={} biz_id={} event_id={} attempts={}"
-                        + " outcome={} error=\"{}\"; needs an operator: see the failed tasks",
+                        + " outcome={} error=\"{}\"; needs an operator: see the failed deliveries",
                 task.lease().id(),
                 task.route(),
                 task.endpoint(),

@@ -74,7 +74,7 @@ class ManagingCommandsTest {
                 .isEqualTo("pending");
         assertThat(run("deliveries", "resolve", two, "--reason", "paid by hand").out())
                 .contains("resolved");
-        assertThat(run("deliveries", "timeline", two).out()).contains("task-settle");
+        assertThat(run("deliveries", "timeline", two).out()).containsPattern(two + " +Marked as resolved");
         assertThat(run("audit", "list").out()).contains("handler fixed", "paid by hand");
     }
 

@@ -156,7 +156,8 @@ class EveryCommandIT {
                         .path("count")
                         .asInt())
                 .isEqualTo(1);
-        assertThat(runForText("deliveries", "timeline", task("evt_done"))).contains("received", "copy", "done");
+        assertThat(runForText("deliveries", "timeline", task("evt_done")))
+                .contains("Webhook received", "Duplicate acknowledged", "Delivered");
         assertThat(runForText("deliveries", "request", one, "--body", "bizId")).contains("order-evt_0");
         assertThat(runForText("deliveries", "selection", one, "--select", "starts_with(bizId, 'order-')"))
                 .contains("true", "evt_0", "is selected");
