@@ -309,7 +309,7 @@ public final class BulkStore {
             // A forwarded webhook whose payment was voided or moved since would undo that correction in the shop.
             boolean isSent = before.isPresent()
                     && !Corrections.isOutdatedWebhook(session, task)
-                    && OperatorUpdates.reopen(
+                    && OperatorUpdates.reopenAndAudit(
                             session, task, before.get(), requester.get().actor(), reason);
             AdminCodes.BulkItem state = isSent ? AdminCodes.BulkItem.SENT : AdminCodes.BulkItem.SKIPPED;
             session.update(SET_ITEM_STATE, state.ordinal(), job, item.seq());

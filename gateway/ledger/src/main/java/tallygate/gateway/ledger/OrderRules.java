@@ -5,6 +5,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import tallygate.gateway.ledger.OrderReference.Tier;
 
 /**
@@ -12,9 +14,12 @@ import tallygate.gateway.ledger.OrderReference.Tier;
  * a refund names credit note C-7 and its payment names order A. The payment's claim ranks higher, so the refund is
  * booked on A. If equal claims disagree, the earliest wins and a conflict is recorded. Among an operator's assignments,
  * the latest wins.
+ *
+ * <p>The events may belong to several payments that share an id, such as the periods of one subscription. What another
+ * payment names is a <em>foreign</em> claim. It helps where this payment names no order, as a renewal often does not.
  */
 final class OrderRules {
-    /** @param isForeign made by another payment that merely shares an id with this one */
+    /** The order that one event names. See {@link OrderReference} for its tier and rank. */
     private record Claim(Fact fact, boolean isForeign) {
         OrderReference reference() {
             return fact.reference();
@@ -23,21 +28,33 @@ final class OrderRules {
         boolean isProvisional() {
             return reference().isProvisional();
         }
+
+        String order() {
+            return reference().order();
+        }
+
+        boolean is(Tier tier) {
+            return reference().tier() == tier;
+        }
+
+        boolean isFromOrderField() {
+            return reference().rank() == 0;
+        }
+
+        boolean reportsMovement() {
+            return fact.report().isPresent();
+        }
     }
 
-    /**
-     * Best first: a shop's number before a provider's stand-in id, and this payment's claims before another's. Then
-     * come an operator's choice, an order that was already delivered, the endpoint's {@code order-field}, and last the
-     * other references by tier and rank.
-     */
-    private static final Comparator<Claim> BY_RANK = Comparator.comparing(Claim::isProvisional)
-            .thenComparing(Claim::isForeign)
-            .thenComparing(claim -> claim.reference().tier() != Tier.OPERATOR)
-            .thenComparing(claim -> claim.reference().tier() != Tier.DELIVERED)
-            .thenComparing(claim -> claim.reference().rank() != 0)
+    /** Best first. Each line decides only where those above it are equal. */
+    private static final Comparator<Claim> BY_RANK = preferring(claim -> !claim.isProvisional())
+            .thenComparing(preferring(claim -> !claim.isForeign()))
+            .thenComparing(preferring(claim -> claim.is(Tier.OPERATOR)))
+            .thenComparing(preferring(claim -> claim.is(Tier.DELIVERED)))
+            .thenComparing(preferring(Claim::isFromOrderField))
             .thenComparing(claim -> claim.reference().tier())
             .thenComparingInt(claim -> claim.reference().rank())
-            .thenComparing(claim -> claim.fact().report().isEmpty());
+            .thenComparing(preferring(Claim::reportsMovement));
 
     private final List<Fact> naming;
     private final Payments payments;
@@ -54,28 +71,33 @@ final class OrderRules {
     /** Returns the order, or empty text if none is known. */
     String orderOf(Fact event) {
         List<Claim> best = bestClaims(event);
-        if (!best.isEmpty()
-                && !best.getFirst().isForeign()
-                && best.getFirst().reference().tier() == Tier.OPERATOR) {
-            return best.getLast().reference().order();
+        if (!best.isEmpty() && !best.getFirst().isForeign() && best.getFirst().is(Tier.OPERATOR)) {
+            return best.getLast().order();
         }
+        // An event that an earlier version has delivered itself stays on that order, unless an operator moves it.
         String delivered = event.report().map(Report::deliveredOrder).orElse("");
         if (!delivered.isEmpty() || best.isEmpty()) {
             return delivered;
         }
         Claim first = best.getFirst();
-        for (Claim rival : best) {
-            if (!rival.reference().order().equals(first.reference().order())) {
-                if (first.isForeign()) {
-                    return event.reference().isProvisional() ? event.reference().order() : "";
-                }
-                if (event.report().isPresent()) {
-                    conflicts.putIfAbsent(
-                            payments.of(event), new Conflict(Conflict.Subject.ORDER, first.fact(), rival.fact()));
-                }
-            }
+        Optional<Claim> rival = best.stream()
+                .filter(claim -> !claim.order().equals(first.order()))
+                .findFirst();
+        if (rival.isPresent() && first.isForeign()) {
+            // Other payments name different orders, so none of them says anything about this one.
+            return event.reference().isProvisional() ? event.reference().order() : "";
         }
-        return first.reference().order();
+        if (rival.isPresent() && event.report().isPresent()) {
+            conflicts.putIfAbsent(
+                    payments.of(event),
+                    new Conflict(
+                            Conflict.Subject.ORDER, first.fact(), rival.get().fact()));
+        }
+        return first.order();
+    }
+
+    private static Comparator<Claim> preferring(Predicate<Claim> isBetter) {
+        return Comparator.comparing(claim -> !isBetter.test(claim));
     }
 
     /** The claims of the best rank, earliest first. */
@@ -94,6 +116,10 @@ final class OrderRules {
         return best;
     }
 
+    /**
+     * Two events that both report a payment belong to different ones unless they report the same movement. Any other
+     * event, such as a refund, is foreign only if it is known to belong to another payment that was made.
+     */
     private boolean isForeign(Fact event, Fact other) {
         if (isPayment(event) && isPayment(other)) {
             return !other.reports(event.report().orElseThrow().effect());
@@ -101,6 +127,7 @@ final class OrderRules {
         return payments.isCollected(other) && !payments.of(other).equals(payments.of(event));
     }
 
+    /** A capture also brings money in, but as one part of a payment that may have several. */
     private static boolean isPayment(Fact fact) {
         return fact.collects() && fact.reference().tier() != Tier.CAPTURE;
     }

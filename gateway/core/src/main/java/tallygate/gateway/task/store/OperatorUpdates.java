@@ -17,7 +17,9 @@ import tallygate.gateway.task.TaskStatus;
  * The statements for the {@link TaskEvent}s that operators cause, inside the caller's transaction. A method that
  * returns false has changed nothing. A {@code version} is the {@code status.epoch.retries} that the operator saw.
  *
- * <p>A <em>suspect</em> is a task that arrived under a revoked key, and may be forged.
+ * <p>A <em>suspect</em> is a task that arrived under a revoked key, and may be forged. {@link WorkSql#RECHECK} makes the
+ * ledger book the task's payment again, so that it acts on the change. On an ended task, the flag
+ * {@code awaits_booking} means that it was rejected: its event was never booked, and does not count.
  */
 public final class OperatorUpdates {
     private static final String CHANGED = "state_version = state_version + 1, updated_at = UTC_TIMESTAMP(3)";
@@ -29,9 +31,9 @@ public final class OperatorUpdates {
                     + CHANGED;
 
     /**
-     * Sets {@code is_resend} on a delivered task that is sent again, so that resolving it leaves it delivered. A
-     * sibling, or a task that was sent without its amount, is not marked, since it may yet become the carrier of an
-     * entry.
+     * Sets {@code is_resend} on a delivered task that is sent again, so that giving up leaves it delivered. The
+     * parameter is {@code staysDelivered}. A task that another delivers for ({@code effect_of}), or that was sent
+     * without its amount, is not marked, since it has not delivered an entry yet.
      */
     private static final String MARK_RESEND = """
         is_resend = IF(status = {task.failed}, is_resend,
@@ -63,7 +65,10 @@ public final class OperatorUpdates {
          WHERE id = ? AND status = ? AND status IN ({task.pending}, {task.failed}) AND is_resend AND wait_reason <> {wait.held}
         """.formatted(CHANGED, WorkSql.RECHECK);
 
-    /** An entry needs no payload. The new epoch keeps a late result of an earlier attempt from completing the task. */
+    /**
+     * An entry needs no payload. The new epoch keeps a late result of an earlier attempt from completing the task. A
+     * rejected, ignored or withdrawn task is left alone, since the receiver is not meant to have its money.
+     */
     private static final String TAKE_BACK = """
         UPDATE async_task
            SET %s, %s, end_reason = NULL, status_url = NULL, lease_epoch = lease_epoch + 1, %s
@@ -78,8 +83,8 @@ public final class OperatorUpdates {
         """;
 
     /**
-     * Only a task that ends while it is held has {@code AWAITS_BOOKING}, by which the ledger tells a rejection from
-     * "booked by hand". A suspect gets the flag only now. Assignments take effect from left to right.
+     * Sets {@code awaits_booking} on a rejected task, and clears it on any other. A held task has the flag already,
+     * unless it is a suspect, which was booked before it was held. Assignments take effect from left to right.
      */
     private static final String RESOLVE = """
         UPDATE async_task
@@ -100,13 +105,16 @@ public final class OperatorUpdates {
          WHERE id = ? AND status = {task.pending} AND wait_reason = {wait.held}
         """.formatted(CHANGED, WorkSql.RECHECK);
 
-    /** The task is a member of its payment already, and so must keep its route's scope, as after {@code select}. */
+    /**
+     * {@code not_selected} says that the route would take such events, and has only left this one out. The ledger so
+     * goes on counting the task among that route's.
+     */
     private static final String IGNORE_HELD = """
         UPDATE async_task SET payment_flags = payment_flags | {flag.ignored} | {flag.not_selected}, last_error = NULL, last_error_sentence = NULL
          WHERE id = ? AND status = {task.pending} AND wait_reason = {wait.held}
         """;
 
-    /** A version before 0.11.0 held suspects without marking them. */
+    /** Also releases any held task, since versions before 0.11.0 did not mark suspects. A rejected one stays so. */
     private static final String RELEASE_SUSPECT = """
         UPDATE async_task
            SET suspect = {suspicion.released}, %s, %s,
@@ -127,14 +135,16 @@ public final class OperatorUpdates {
 
     /** Retries a failed task, or sends again one that its receiver may have lost. False also if its payload is gone. */
     public static boolean reopen(JdbcSession session, TaskId task, TaskStatus seen) throws SQLException {
-        return session.update(REOPEN, false, task, seen.code()) == 1;
+        boolean staysDelivered = false;
+        return session.update(REOPEN, staysDelivered, task, seen.code()) == 1;
     }
 
-    /** Retries or resends as one step of a bulk job, with an audit entry of its own. */
-    public static boolean reopen(JdbcSession session, TaskId task, TaskStatus seen, Actor actor, String reason)
+    /** Retries a failed task or resends a delivered one, and audits that. A resent task stays delivered if it fails. */
+    public static boolean reopenAndAudit(JdbcSession session, TaskId task, TaskStatus seen, Actor actor, String reason)
             throws SQLException {
         session.update(KEEP_DELIVERY, task);
-        boolean isReopened = session.update(REOPEN, true, task, seen.code()) == 1;
+        boolean staysDelivered = true;
+        boolean isReopened = session.update(REOPEN, staysDelivered, task, seen.code()) == 1;
         if (isReopened) {
             String action = seen == TaskStatus.SUCCESS ? "task-force" : "task-reopen";
             AuditSql.write(
@@ -167,6 +177,10 @@ public final class OperatorUpdates {
         return session.update(SKIP_BACKOFF, task) == 1;
     }
 
+    /**
+     * Ends a task without delivering it. A failed one becomes resolved and a pending one cancelled, and the ledger keeps
+     * their money. A held one becomes rejected, and its money does not count.
+     */
     public static boolean resolve(JdbcSession session, TaskId task, TaskStatus seen) throws SQLException {
         return session.update(RESOLVE, task, seen.code()) == 1;
     }
@@ -185,7 +199,7 @@ public final class OperatorUpdates {
             throws SQLException {
         boolean isReleased = session.update(RELEASE_SUSPECT, task, version) == 1;
         if (isReleased) {
-            reopen(session, task, TaskStatus.FAILED, actor, reason);
+            reopenAndAudit(session, task, TaskStatus.FAILED, actor, reason);
         }
         return isReleased;
     }

@@ -48,8 +48,7 @@ final class ResultHistory {
     private ResultHistory() {}
 
     /**
-     * Collects the facts by which {@link LateResultRule} decides. Chief among them is the last <em>superseded</em>
-     * epoch, whose results no longer count because the task succeeded then, or booking has changed it since.
+     * Collects the facts by which {@link LateResultRule} decides.
      *
      * @param task a row of {@link WorkSql#LOCK_FOR_RESULTS}
      */
@@ -69,27 +68,32 @@ final class ResultHistory {
         while (unsent.contains(lastSent)) {
             lastSent--;
         }
-        int superseded = recorded.keySet().stream()
+        boolean hasFirstEnded = epoch > 1 || (epoch == 1 && status != TaskStatus.PROCESSING);
+        int superseded = lastSuperseded(recorded, TaskStates.restarts(session, id), hasFirstEnded, lastSent);
+        boolean isHeld = task.getInt("wait_reason") == WaitReason.HELD.code();
+        boolean wasSent = epoch > 0 && task.getInt("attempts") > 0;
+        boolean isRepeat = recorded.get(epoch) instanceof Outcome.Unknown last && hasError(result, last.error());
+        return new LateResultRule(status, isHeld, epoch, wasSent, superseded, lastSent, isRepeat);
+    }
+
+    /**
+     * The last epoch whose result no longer counts, or 0. Example: epoch 1 succeeds, an operator has the task resent,
+     * and epoch 2 is running. A second report that epoch 1 has succeeded must not complete the resend.
+     *
+     * @param restarts why the task was ever started anew, as by that resend
+     */
+    private static int lastSuperseded(
+            Map<Integer, Outcome> recorded, List<TaskStates.Restart> restarts, boolean hasFirstEnded, int lastSent) {
+        int lastRecordedSuccess = recorded.keySet().stream()
                 .filter(each -> recorded.get(each) instanceof Outcome.Done)
                 .reduce(0, Math::max);
-        List<TaskStates.Restart> restarts = TaskStates.restarts(session, id);
-        // A first attempt that succeeds is not recorded.
-        boolean hasFirstEnded = epoch > (status == TaskStatus.PROCESSING ? 1 : 0);
-        if (!restarts.isEmpty() && hasFirstEnded && !recorded.containsKey(1)) {
-            superseded = Math.max(superseded, 1);
-        }
-        // The ledger has changed the order or the amount, which earlier messages may therefore lack.
-        if (restarts.contains(TaskStates.Restart.REOPENED_BY_BOOKING)) {
-            superseded = Math.max(superseded, lastSent - 1);
-        }
-        return new LateResultRule(
-                status,
-                task.getInt("wait_reason") == WaitReason.HELD.code(),
-                epoch,
-                epoch > 0 && task.getInt("attempts") > 0,
-                superseded,
-                lastSent,
-                recorded.get(epoch) instanceof Outcome.Unknown retried && hasError(result, retried.error()));
+        // A first attempt leaves a row only if it fails.
+        boolean hasFirstSucceeded = hasFirstEnded && !recorded.containsKey(1);
+        int lastSuccess = Math.max(lastRecordedSuccess, hasFirstSucceeded && !restarts.isEmpty() ? 1 : 0);
+        // The ledger has changed the order or the amount, so only the latest message is sure to have the right ones.
+        return restarts.contains(TaskStates.Restart.REOPENED_BY_BOOKING)
+                ? Math.max(lastSuccess, lastSent - 1)
+                : lastSuccess;
     }
 
     private static boolean hasError(Outcome result, Sentence stored) {
@@ -101,7 +105,10 @@ final class ResultHistory {
         };
     }
 
-    /** For each lease that a result has taken over, that result. It is recorded as an attempt of a later epoch. */
+    /**
+     * A result may arrive at another node while this one still waits for it. That node ends the lease, and records the
+     * result as an attempt of a later epoch. Returns those results, for the leases that have one.
+     */
     static Map<Lease, Outcome> resultsAfter(JdbcSession session, List<Lease> leases) throws SQLException {
         Map<TaskId, Lease> byTask = new HashMap<>();
         leases.forEach(lease -> byTask.put(lease.id(), lease));
@@ -128,6 +135,7 @@ final class ResultHistory {
         };
     }
 
+    /** How long ago any node last had a success on the route, which tells a slow consumer from an absent one. */
     static Optional<Duration> sinceLastSuccess(JdbcSession session, String route) throws SQLException {
         return session.prepare(LAST_SUCCESS, route).first(row -> Duration.ofMillis(row.getLong("age_micros") / 1000));
     }

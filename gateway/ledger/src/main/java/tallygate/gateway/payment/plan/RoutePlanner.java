@@ -15,55 +15,73 @@ import tallygate.gateway.task.TaskStatus;
  * event that reports the entry, or else a new one. Example: two events report one payment of 50.00. The first task
  * takes the entry's key and delivers +50.00, and the second becomes its sibling.
  *
+ * <p>An <em>effect</em> is a movement as the provider reports it, such as {@code paid:pi_1}. It usually has one entry,
+ * whose key is the same. A correction adds further ones: moving that payment to another order adds a reversal, and the
+ * entry {@code paid:pi_1/2}. An effect whose amount is unknown has no entry yet. A task then <em>reserves</em> its key,
+ * and becomes the carrier once the amount is known. A task gives a key back if it is cancelled or replaced.
+ *
  * <p>{@link CorrectionPlanner} deals with reversals, and {@link TaskScheduler} with when each task runs. A
  * <em>passive</em> route is sent no entries, because it ignores the events or forwards the provider's own webhooks.
  */
 final class RoutePlanner {
-    private final BookingPlanner payment;
+    private final BookingPlanner booking;
     private final RouteTasks route;
     private final CorrectionPlanner corrections;
     private final PluginPlanner plugin;
     private final TaskScheduler scheduler;
 
-    RoutePlanner(BookingPlanner payment, RouteTasks route) {
-        this.payment = payment;
+    RoutePlanner(BookingPlanner booking, RouteTasks route) {
+        this.booking = booking;
         this.route = route;
-        this.corrections = new CorrectionPlanner(payment, route);
-        this.plugin = new PluginPlanner(payment, route, corrections);
-        this.scheduler = new TaskScheduler(payment, route);
+        this.corrections = new CorrectionPlanner(booking, route);
+        this.plugin = new PluginPlanner(booking, route, corrections);
+        this.scheduler = new TaskScheduler(booking, route);
     }
 
     void plan() {
         route.drafts.forEach(this::stopIfVoided);
         plugin.stopOutdated();
         // Reversals come first, because they can free a task for the entry that replaces the reversed one.
-        for (Entry entry : payment.entries()) {
+        planReversals();
+        planCarriers();
+        reserveKeys();
+        booking.recordWithdrawals(route);
+        plugin.report();
+        route.drafts.forEach(scheduler::schedule);
+        corrections.report();
+    }
+
+    private void planReversals() {
+        for (Entry entry : booking.entries()) {
             if (entry.isReversal() && !route.isDecided(entry.key())) {
                 corrections.reverse(entry);
             } else if (entry.isReversal()) {
                 corrections.repeatCancelledEntry(entry);
             }
         }
-        for (Entry entry : payment.entries()) {
+    }
+
+    private void planCarriers() {
+        for (Entry entry : booking.entries()) {
             if (corrections.waitsForAttempt(entry.effect())) {
                 continue;
             }
             if (route.isDecided(entry.key())) {
                 updateCarrier(entry);
-            } else if (payment.isStanding(entry)) {
+            } else if (booking.isStanding(entry)) {
                 chooseCarrier(entry);
             }
         }
-        for (Position position : payment.balance().counted()) {
+    }
+
+    /** A position is what the ledger knows of one effect. */
+    private void reserveKeys() {
+        for (Position position : booking.balance().counted()) {
             if (position.amount().isEmpty()
-                    && payment.entriesOf(position.effect()).isEmpty()) {
+                    && booking.entriesOf(position.effect()).isEmpty()) {
                 reserveKey(position);
             }
         }
-        payment.recordWithdrawals(route);
-        plugin.report();
-        route.drafts.forEach(scheduler::schedule);
-        corrections.report();
     }
 
     /**
@@ -87,7 +105,7 @@ final class RoutePlanner {
                 .report()
                 .map(Report::effect)
                 .filter(effect -> draft.isCancelled() && !draft.wasResolved() && route.carrier(effect) == draft)
-                .filter(effect -> payment.entriesOf(effect).isEmpty()
+                .filter(effect -> booking.entriesOf(effect).isEmpty()
                         && !draft.info().booking().isFromEarlierVersion())
                 .ifPresent(effect -> {
                     draft.releaseKey();
@@ -108,23 +126,26 @@ final class RoutePlanner {
             takeKey(free, entry.account(), entry.key());
             book(free, entry);
         } else if (!route.isPassive && wants(effect)) {
-            boolean bringsEvent = !corrections.hasReceived(effect) && (!entry.isCorrection() || hasEventTask(effect));
-            if (bringsEvent ? route.isRemoved : !corrections.takes(entry)) {
-                corrections.leaveToOperator(entry);
+            // Any route that still exists can be told of an effect for the first time. Not all can take a correction.
+            boolean isFirstDelivery =
+                    !corrections.hasReceived(effect) && (!entry.isCorrection() || hasEventTask(effect));
+            boolean canSend = isFirstDelivery ? !route.isRemoved : corrections.takes(entry);
+            if (canSend) {
+                booking.deliver(Purpose.DELIVER, entry, route, null);
             } else {
-                payment.deliver(Purpose.DELIVER, entry, route, null);
+                corrections.leaveToOperator(entry);
             }
         }
     }
 
     /** True if the route has an event that reports the effect, or has dealt with an earlier entry of it. */
     private boolean wants(EffectKey effect) {
-        return payment.isReportedTo(route.scope, effect)
-                || payment.entriesOf(effect).stream().anyMatch(entry -> route.isDecided(entry.key()));
+        return booking.isReportedTo(route.scope, effect)
+                || booking.entriesOf(effect).stream().anyMatch(entry -> route.isDecided(entry.key()));
     }
 
     private boolean hasEventTask(EffectKey effect) {
-        return payment.reporter(route, effect).isPresent();
+        return booking.reporter(route, effect).isPresent();
     }
 
     /** Passes on what the ledger has learnt since the carrier was chosen. */
@@ -132,20 +153,21 @@ final class RoutePlanner {
         TaskDraft carrier = route.carrier(entry.key());
         if (carrier == null) {
             // The task that had reserved the key went out without the entry, and has expired since.
-            if (payment.isNew(entry)
+            if (booking.isNew(entry)
                     && !entry.isCorrection()
                     && route.carrierId(entry.key()).isPresent()) {
                 deliverAfterEvent(entry, null);
             }
             return;
         }
-        if (payment.isStanding(entry)) {
+        if (booking.isStanding(entry)) {
             carrier = replaceIfExcluded(carrier, entry.account(), entry.key(), entry.effect());
             if (isCancelledForgery(carrier)) {
                 replaceForgery(carrier, entry);
                 return;
             }
         }
+        // A worker that has just learnt the amount books before it sends, so its task can still take the entry along.
         if (!carrier.wasSentWithoutEffect() || carrier.isOwnAttempt()) {
             book(carrier, entry);
         } else {
@@ -159,23 +181,24 @@ final class RoutePlanner {
 
     /** The entry stands although its carrier was rejected, because another event reports it too. */
     private void replaceForgery(TaskDraft carrier, Entry entry) {
-        if (payment.awaitsVerdict(entry.effect())) {
+        // That other event may be forged too, until an operator has released it.
+        if (booking.awaitsVerdict(entry.effect())) {
             return;
         }
         carrier.releaseKey();
         if (route.isRemoved) {
             corrections.leaveToOperator(entry);
         } else if (carrier.mayBeApplied()) {
-            payment.deliver(Purpose.REPEAT, entry, route, carrier);
+            booking.deliver(Purpose.REPEAT, entry, route, carrier);
         } else {
-            payment.deliver(Purpose.DELIVER, entry, route, null);
+            booking.deliver(Purpose.DELIVER, entry, route, null);
         }
     }
 
     private void book(TaskDraft carrier, Entry entry) {
         carrier.book(entry);
         // The receiver has used the key of an event that comes again, and would skip the entry.
-        if (carrier.hasNewKey() && payment.repeatsEvent(carrier.task)) {
+        if (carrier.hasNewKey() && booking.repeatsEvent(carrier.task)) {
             carrier.keyByEffect();
         }
         if (entry.order().isEmpty()) {
@@ -187,7 +210,7 @@ final class RoutePlanner {
 
     /** The event went out before its amount was known, so a new task delivers the entry. */
     private void deliverAfterEvent(Entry entry, @Nullable TaskDraft sent) {
-        if (route.isPassive || !payment.hasNews() || !payment.isStanding(entry)) {
+        if (route.isPassive || !booking.hasNews() || !booking.isStanding(entry)) {
             return;
         }
         if (sent != null) {
@@ -196,7 +219,7 @@ final class RoutePlanner {
         if (route.isRemoved) {
             corrections.leaveToOperator(entry);
         } else {
-            payment.deliver(Purpose.DELIVER, entry, route, sent);
+            booking.deliver(Purpose.DELIVER, entry, route, sent);
         }
     }
 
@@ -212,6 +235,8 @@ final class RoutePlanner {
                 takeKey(carrier, account, position.effect());
             }
         }
+        // The event goes out without money if none is to come, as for the failure of a refund that never succeeded, or
+        // if its worker has asked the provider and still has no amount.
         if (carrier != null && (!position.lacksAmount() || carrier.isOwnAttempt())) {
             carrier.withholdEffect();
         }
@@ -220,7 +245,7 @@ final class RoutePlanner {
     /** A held or cancelled carrier must not swallow a genuine event for the same effect. */
     private TaskDraft replaceIfExcluded(TaskDraft carrier, String account, EffectKey key, EffectKey effect) {
         boolean isExcluded =
-                !carrier.info().event().isFollowUp() && !payment.admits(carrier) && !carrier.mayBeApplied();
+                !carrier.info().event().isFollowUp() && !booking.admits(carrier) && !carrier.mayBeApplied();
         TaskDraft free = isExcluded ? freeTask(effect) : null;
         if (free == null) {
             return carrier;
@@ -234,7 +259,7 @@ final class RoutePlanner {
     private @Nullable TaskDraft freeTask(EffectKey effect) {
         TaskDraft unsent = null;
         for (TaskDraft draft : route.drafts) {
-            if (draft.isUndecided && !draft.isCarrier() && draft.fact.reports(effect) && payment.admits(draft)) {
+            if (draft.isUndecided && !draft.isCarrier() && draft.fact.reports(effect) && booking.admits(draft)) {
                 if (draft.wasResolved()) {
                     return draft;
                 }

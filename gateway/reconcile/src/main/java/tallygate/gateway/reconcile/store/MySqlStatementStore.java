@@ -60,7 +60,7 @@ public final class MySqlStatementStore implements StatementStore {
     public StoredFile beginImport(NewFile file) {
         return transactor.transaction("begin statement", session -> {
             session.update(
-                    StatementSql.BEGIN,
+                    StatementSql.ADD_FILE,
                     IdColumns.column(file.source()),
                     file.format(),
                     file.day(),
@@ -85,7 +85,7 @@ public final class MySqlStatementStore implements StatementStore {
             // A fund statement that is imported again gets the rows that an earlier version dropped as duplicates.
             if (file.mayLackRows()) {
                 int added = FundStore.add(session, file, source, rows);
-                return added > 0 && session.update(StatementSql.COMPLETED, added, added, file.id()) == 1;
+                return added > 0 && session.update(StatementSql.RECOUNT_AS_NEW, added, added, file.id()) == 1;
             }
             // An interrupted import resumes after its last committed line.
             List<StatementRow> ahead =
@@ -97,7 +97,7 @@ public final class MySqlStatementStore implements StatementStore {
                     ? FundStore.add(session, file, source, ahead)
                     : new StatementRowWriter(session, source, file).write(ahead, belongsToDay);
             int changed = session.update(
-                    StatementSql.ADDED, ahead.getLast().line(), fresh, ahead.size() - fresh, file.id(), done);
+                    StatementSql.RECORD_PROGRESS, ahead.getLast().line(), fresh, ahead.size() - fresh, file.id(), done);
             if (changed != 1) {
                 throw new IllegalStateException(
                         changed + " rows of statement file " + file.id() + " changed under its lock, rolled back");
@@ -147,7 +147,7 @@ public final class MySqlStatementStore implements StatementStore {
         transactor.transaction("end statement", session -> {
             for (var file : new TreeMap<>(coversDayByFile).entrySet()) {
                 int covers = file.getValue() ? 1 : 0;
-                session.update(StatementSql.END, covers, file.getKey(), covers);
+                session.update(StatementSql.MARK_IMPORTED, covers, file.getKey(), covers);
             }
             return coversDayByFile.size();
         });

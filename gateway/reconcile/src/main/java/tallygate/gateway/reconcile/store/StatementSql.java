@@ -6,9 +6,17 @@ import tallygate.gateway.jdbc.MultiRowSql;
 
 /**
  * SQL for statement files ({@code statement_file}), their rows ({@code statement_row}), and the booked movements that
- * no statement has listed yet ({@code statement_pool}). In these tables, {@code source} is the account,
- * {@code bill_day} the statement day, {@code verdict} a row's match result, and {@code word} its type or status at the
- * provider. {@code is_summed = 0} marks a file's cached sums as outdated.
+ * no statement has listed yet ({@code statement_pool}). These columns need a word:
+ *
+ * <ul>
+ *   <li>{@code source}: the account. {@code bill_day}: the statement's day.
+ *   <li>{@code txn}: the row's id at the provider. {@code original}: the payment that a refund belongs to.
+ *   <li>{@code movement}: the id that all of the provider's reports give the row's money. {@code effects}: the keys
+ *       under which the ledger may have it.
+ *   <li>{@code word}: the row's type or status at the provider. {@code verdict}: the result of matching it.
+ *   <li>{@code padding}: reserves space for that result, so that storing it splits no page.
+ *   <li>{@code is_summed = 0}: the file's cached sums are outdated.
+ * </ul>
  */
 public final class StatementSql {
     static final String FILE_COLUMNS = """
@@ -16,7 +24,7 @@ public final class StatementSql {
           FROM statement_file
         """;
 
-    static final String BEGIN = """
+    static final String ADD_FILE = """
         INSERT INTO statement_file (source, format, bill_day, file_name, sha256, taken_by, contents)
         VALUES (?, ?, ?, ?, ?, ?, ?)
             ON DUPLICATE KEY UPDATE contents = VALUES(contents)
@@ -31,7 +39,7 @@ public final class StatementSql {
     static final String LOCK_FILE =
             "SELECT lines_done FROM statement_file WHERE id = ? AND status <> {file.replaced} FOR UPDATE";
 
-    static final String ADDED = """
+    static final String RECORD_PROGRESS = """
         UPDATE statement_file
            SET is_summed = 0, lines_done = ?, rows_new = rows_new + ?, rows_known = rows_known + ?
          WHERE id = ? AND lines_done = ?
@@ -41,14 +49,14 @@ public final class StatementSql {
      * Counts the rows that a repeated import has added as new instead of known. Assignments take effect from left to
      * right.
      */
-    static final String COMPLETED = """
+    static final String RECOUNT_AS_NEW = """
         UPDATE statement_file
            SET rows_new = rows_new + LEAST(rows_known, ?), rows_known = GREATEST(rows_known - ?, 0), ended_at = UTC_TIMESTAMP(3)
          WHERE id = ?
         """;
 
     /** A repeated import can show that the file covers its day after all, for example once the day has ended. */
-    static final String END = """
+    static final String MARK_IMPORTED = """
         UPDATE statement_file SET covers_day = ?, status = {file.imported}, ended_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND (status = {file.importing} OR status = {file.imported} AND covers_day < ?)
         """;
@@ -87,21 +95,24 @@ public final class StatementSql {
             .map(condition -> MultiRowSql.of(ROW_COLUMNS + " FORCE INDEX " + condition + " IN ((…)) LIMIT 5000", "?"))
             .toList();
 
+    /** Rows that name several payments at once, and have yet to be replaced by one row for each. */
     static final String UNDIVIDED = ROW_COLUMNS + """
          FORCE INDEX (k_original) STRAIGHT_JOIN statement_file f ON f.id = r.file_id
          WHERE r.source = ? AND r.original > '' AND r.original LIKE '%,%' AND r.kind = ? AND f.status = {file.imported}
         """;
 
+    /** Counts the rows that such a replacement has added to a file. */
     static final String COUNT_PARTS = "UPDATE statement_file SET is_summed = 0, rows_new = rows_new + ? WHERE id = ?";
 
     static final String DELETE_ROW = "DELETE FROM statement_row WHERE file_id = ? AND line = ?";
 
+    /** Whether a webhook of the period is still being delivered. A task's id begins with the time of its arrival. */
     static final String ANY_UNFINISHED = """
         SELECT id FROM async_task FORCE INDEX (PRIMARY)
          WHERE id >= ? AND id < ? AND source = ? AND status IN ({task.pending}, {task.processing}) AND wait_reason <> {wait.held} LIMIT 1
         """;
 
-    /** These two read only an index. */
+    /** Which of these ids stand on several rows. This query and the next read only an index. */
     static final MultiRowSql REPEATED_TRANSACTIONS = MultiRowSql.of("""
         SELECT txn AS id FROM statement_row FORCE INDEX (k_txn) WHERE source = ? AND txn IN ((…)) GROUP BY txn HAVING COUNT(*) > 1
         """, "?");
@@ -138,8 +149,8 @@ public final class StatementSql {
             MultiRowSql.of(ROW_COLUMNS + " FORCE INDEX (k_task) WHERE r.kind = ? AND r.task_id IN ((…))", "?");
 
     /**
-     * For rows whose results differ only in their tasks. The three lists are their lines, their tasks and their lines
-     * again.
+     * Sets one result on many rows, and gives each its own task: {@code FIELD} finds the line in the first list, and
+     * {@code ELT} takes the task at that position in the second. The third list has the lines again.
      */
     static final MultiRowSql SAVE_RESULTS = MultiRowSql.of("""
         UPDATE statement_row FORCE INDEX (PRIMARY)
@@ -158,13 +169,17 @@ public final class StatementSql {
          WHERE p.source = ?
         """;
 
+    /** Removes from the pool the movements that a statement's row has matched by now. */
     static final String UNPOOL = """
         DELETE p FROM statement_pool p
           STRAIGHT_JOIN statement_row r FORCE INDEX (k_task) ON r.task_id = p.task_id
          WHERE p.source = ?
         """;
 
-    /** Earlier versions stored no effect, so theirs comes from the task. */
+    /**
+     * The pooled movements, each with the number of complete statement days that have failed to list it. Earlier
+     * versions stored no effect, so theirs comes from the task.
+     */
     static final String POOLED = """
         SELECT p.task_id, p.effect, t.effect_key, t.overlong, p.bill_day,
                (SELECT COUNT(DISTINCT f.bill_day) FROM statement_file f

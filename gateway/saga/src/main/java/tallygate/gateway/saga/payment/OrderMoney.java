@@ -42,19 +42,28 @@ public record OrderMoney(
         }
     }
 
-    /** @param isDispute it is a chargeback, its reversal, or a correction of either */
+    /**
+     * A ledger entry of the order.
+     *
+     * @param effectKey with its account, such as {@code shop:paid:pi_1}; it equals {@link Delivered#ledgerKey}
+     * @param isDispute it is a chargeback, its reversal, or a correction of either
+     */
     public record Booked(
             String account, String effectKey, String paymentId, Money amount, Instant time, boolean isDispute) {}
 
     /** @param lastDelivered the id of the newest delivered entry when the saga took the money */
     public record Claim(long sagaRow, String sagaType, Money amount, long lastDelivered) {}
 
-    /** An operator's decision to keep one payment and what is left of those before it, so no later saga gets them. */
+    /**
+     * An operator has resolved a discrepancy about money that no saga has, and so keeps it. No later saga gets that
+     * payment, or what is left of earlier ones. Example: 50.00 came after its saga had rolled back, and the operator
+     * has shipped by hand. A new saga of the order then needs a new payment.
+     */
     public sealed interface Acceptance {
-        /** Of {@code paid-but-undone}, which names the task of the newest payment. */
+        /** Resolves {@code paid-but-undone}, a discrepancy that names the task of the order's newest payment. */
         record Undone(long task) implements Acceptance {}
 
-        /** Of {@code paid-twice} or {@code paid-elsewhere}. The first saga may still take its price. */
+        /** Resolves {@code paid-twice} or {@code paid-elsewhere}. The first saga may still take its price. */
         record Surplus(String ledgerKey) implements Acceptance {}
     }
 
@@ -87,75 +96,79 @@ public record OrderMoney(
     }
 
     /** How much of its amount the claim still has; empty if all of it, or if later payments make up for the rest. */
-    public Optional<Money> rest(Claim claim) {
+    public Optional<Money> shareIfShort(Claim claim) {
         long share = new MoneyShares(this, claim.sagaType(), claim.amount().currency()).of(claim);
         return Optional.of(claim.amount().withMinor(share))
                 .filter(_ -> share < claim.amount().minor() && renewed(claim).isEmpty());
     }
 
-    /** How much of its amount the claim would have if nothing had been refunded or disputed; empty if all of it. */
-    public Optional<Money> afterCorrections(Claim claim) {
+    /** How much the claim has after voids and moves alone, as if nothing had been refunded; empty if its full amount. */
+    public Optional<Money> shareIfShortWithoutRefunds(Claim claim) {
         var collected = new OrderMoney(
-                delivered,
-                booked.stream()
-                        .filter(entry -> effectOf(entry.effectKey()).collects())
-                        .toList(),
-                claims,
-                List.of());
-        return collected.rest(claim);
+                delivered, booked.stream().filter(OrderMoney::collects).toList(), claims, List.of());
+        return collected.shareIfShort(claim);
     }
 
     /**
-     * True if no saga needed any of this payment when it was made, and some of it is still left. Example: a saga has
-     * taken 50.00, and another 50.00 comes. That is a surplus, until the first payment is refunded or voided and the
-     * second replaces it.
+     * True if no saga needs this payment. Example: a saga has taken 50.00, and another 50.00 comes. That is a surplus,
+     * until the first payment is refunded or voided and the second replaces it.
      */
     public boolean isSurplus(Delivered payment) {
-        String currency = payment.amount().currency();
         Instant paidAt = entry(payment.effectKey()).map(Booked::time).orElse(Instant.MIN);
-        var whenPaid = new OrderMoney(
-                delivered,
-                booked.stream()
-                        .filter(entry -> effectOf(entry.effectKey()).collects()
-                                || entry.time().isBefore(paidAt))
-                        .toList(),
-                claims,
-                acceptances);
-        if (Stream.of(this, whenPaid)
-                .noneMatch(money -> new MoneyShares(money, payment.sagaType(), currency).isUnused(payment))) {
-            return false;
-        }
-        // Let every claim use every payment, and leave out money that went back before this one came. Is any left?
-        Set<String> later = delivered.stream()
+        boolean isUntouched = isUnused(payment) || withoutRefundsSince(paidAt).isUnused(payment);
+        return isUntouched && hasRestAfterReplacingLosses(payment, paidAt);
+    }
+
+    private boolean isUnused(Delivered payment) {
+        return new MoneyShares(this, payment.sagaType(), payment.amount().currency()).isUnused(payment);
+    }
+
+    /** The order's money as if nothing had gone back at or after this time. */
+    private OrderMoney withoutRefundsSince(Instant time) {
+        List<Booked> kept = booked.stream()
+                .filter(entry -> collects(entry) || entry.time().isBefore(time))
+                .toList();
+        return new OrderMoney(delivered, kept, claims, acceptances);
+    }
+
+    /**
+     * Whether some of the payment is left if every saga may draw on it for the money that it has lost. A loss counts if
+     * it happened after the payment, or if the sagas learnt of it only then.
+     */
+    private boolean hasRestAfterReplacingLosses(Delivered payment, Instant paidAt) {
+        Set<String> deliveredLater = delivered.stream()
                 .filter(other -> other.id() > payment.id())
                 .map(Delivered::ledgerKey)
                 .collect(Collectors.toSet());
-        var renewed = new OrderMoney(
-                delivered,
-                booked.stream()
-                        .filter(entry -> effectOf(entry.effectKey()).collects()
-                                || !entry.time().isBefore(paidAt)
-                                || later.contains(entry.effectKey()))
-                        .toList(),
-                claims.stream()
-                        .map(claim -> new Claim(claim.sagaRow(), claim.sagaType(), claim.amount(), lastDelivered()))
-                        .toList(),
-                acceptances);
-        return new MoneyShares(renewed, payment.sagaType(), currency).hasRest(payment);
+        List<Booked> counted = booked.stream()
+                .filter(entry ->
+                        collects(entry) || !entry.time().isBefore(paidAt) || deliveredLater.contains(entry.effectKey()))
+                .toList();
+        List<Claim> onAllPayments = claims.stream()
+                .map(claim -> new Claim(claim.sagaRow(), claim.sagaType(), claim.amount(), lastDelivered()))
+                .toList();
+        var money = new OrderMoney(delivered, counted, onAllPayments, acceptances);
+        return new MoneyShares(money, payment.sagaType(), payment.amount().currency()).hasRest(payment);
+    }
+
+    /** True for a payment or a capture, and for a correction of one. */
+    private static boolean collects(Booked entry) {
+        return effectOf(entry.effectKey()).collects();
     }
 
     /** The amount of the entry with this key, if it takes money from that payment, or from the order as a whole. */
     public Optional<Money> takenFrom(StartingPayment payment, String effectKey) {
-        Set<String> others = booked.stream()
+        Set<String> otherPayments = booked.stream()
                 .filter(entry -> entry.amount().minor() > 0)
                 .map(Booked::paymentId)
                 .collect(Collectors.toCollection(HashSet::new));
-        entry(payment.effectKey()).ifPresent(own -> others.remove(own.paymentId()));
+        entry(payment.effectKey()).ifPresent(own -> otherPayments.remove(own.paymentId()));
         return entry(effectKey)
-                .filter(entry -> entry.amount().minor() < 0 && !others.contains(entry.paymentId()))
+                .filter(entry -> entry.amount().minor() < 0 && !otherPayments.contains(entry.paymentId()))
                 .map(Booked::amount);
     }
 
+    /** Ignores the account, since a delivered key may carry a route's name there. */
     private Optional<Booked> entry(String effectKey) {
         return booked.stream()
                 .filter(entry -> EffectKeys.effect(entry.effectKey()).equals(EffectKeys.effect(effectKey)))

@@ -235,7 +235,7 @@ final class CompletedCheckouts {
         for (OrderSagas.Saga saga : order.ofType(due.sagaType()).reversed()) {
             Optional<OrderMoney.Claim> claim =
                     money.claimOf(saga.row()).filter(_ -> saga.status() == SagaStatus.COMPLETED);
-            Optional<Money> left = claim.flatMap(money::afterCorrections);
+            Optional<Money> left = claim.flatMap(money::shareIfShortWithoutRefunds);
             if (left.isPresent() && isByOperator(order.session(), account, correction)) {
                 Money price = claim.orElseThrow().amount();
                 Sentence text = Sentence.of(
@@ -268,7 +268,7 @@ final class CompletedCheckouts {
         for (OrderSagas.Saga saga : order.ofType(due.sagaType()).reversed()) {
             Optional<OrderMoney.Claim> claim =
                     money.claimOf(saga.row()).filter(_ -> saga.status() == SagaStatus.COMPLETED);
-            Optional<Money> left = claim.flatMap(money::rest);
+            Optional<Money> left = claim.flatMap(money::shareIfShort);
             if (left.isEmpty()) {
                 continue;
             }
