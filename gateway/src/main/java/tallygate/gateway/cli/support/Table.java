@@ -108,6 +108,11 @@ public final class Table {
     }
 
     private static int width(String text) {
-        return text.codePoints().map(c -> Character.isIdeographic(c) ? 2 : 1).sum();
+        return text.codePoints().map(c -> isWide(c) ? 2 : 1).sum();
+    }
+
+    /** Chinese characters, and the two ranges of their punctuation. */
+    private static boolean isWide(int c) {
+        return Character.isIdeographic(c) || (c >= 0x3000 && c <= 0x303E) || (c >= 0xFF01 && c <= 0xFF60);
     }
 }

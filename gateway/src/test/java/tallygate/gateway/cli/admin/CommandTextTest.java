@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -83,5 +84,11 @@ class CommandTextTest {
                 + "b', 'amountMinor': 500, 'currency': 'JPY'}, {}]");
         assertThat(new Table().fields("bizId").amount(Money::text).rows(items).lines())
                 .containsExactly("ORDER  AMOUNT", "订单   USD 10.99", "a b    JPY 500", "-      -");
+    }
+
+    @Test
+    void chinesePunctuationTakesTwoColumns() {
+        assertThat(Table.align(List.of(List.of("甲，乙。", "1"), List.of("a", "2"))).lines())
+                .containsExactly("甲，乙。  1", "a         2");
     }
 }
