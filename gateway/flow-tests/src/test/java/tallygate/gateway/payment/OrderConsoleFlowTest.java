@@ -266,6 +266,10 @@ class OrderConsoleFlowTest {
                 .containsOnlyOnce("EUR")
                 .contains("EUR 45.00");
         assertThat(gateway.command("deliveries", "show", "A").out()).containsPattern("STATUS +delivered");
+        assertThat(gateway.command("deliveries", "show", shop.task("intent_B")).out())
+                .as("a voided delivery books nothing, but its event has an amount")
+                .doesNotContainPattern("(?m)^AMOUNT ")
+                .containsPattern("AMOUNT-IN-EVENT +EUR \\d+");
         assertThat(gateway.command("deliveries", "show", "A", "--json").out()).contains("\"success\"");
     }
 

@@ -107,6 +107,8 @@ public final class DeliveriesCommand {
         return new Table()
                 .fields("id", "status", "holdReason", "waits", "bizId")
                 .amount(Money::text)
+                // A delivery that was resolved or not sent books no amount, but its event still names one.
+                .column("eventAmount", _ -> Table.amountOf(task, Money::text))
                 .fields("source", "endpoint", "route", "eventType", "eventId", "paymentId", "effectKey", "effectOf")
                 .fields("createdAt", "attempts", "nextAt", "lastError")
                 .column("duplicates", _ -> duplicates.path("count").asText(""))

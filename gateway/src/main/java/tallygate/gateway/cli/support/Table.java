@@ -46,16 +46,19 @@ public final class Table {
 
     /** Adds {@code amountMinor} and {@code currency} as a decimal amount. */
     public Table amount(Function<Money, String> format) {
-        return column("amount", item -> {
-            if (!item.hasNonNull("amountMinor")) {
-                return "";
-            }
-            long minor = item.get("amountMinor").asLong();
-            String currency = item.path("currency").asText("");
-            return Amounts.isoDecimals(currency).isPresent()
-                    ? format.apply(new Money(minor, currency))
-                    : message("list.minor-units", minor, currency);
-        });
+        return column("amount", item -> amountOf(item, format));
+    }
+
+    /** Empty if the item has no {@code amountMinor}. */
+    public static String amountOf(JsonNode item, Function<Money, String> format) {
+        if (!item.hasNonNull("amountMinor")) {
+            return "";
+        }
+        long minor = item.get("amountMinor").asLong();
+        String currency = item.path("currency").asText("");
+        return Amounts.isoDecimals(currency).isPresent()
+                ? format.apply(new Money(minor, currency))
+                : message("list.minor-units", minor, currency);
     }
 
     /** One page of an API list, followed by the option for the next page. */
